@@ -83,7 +83,8 @@ def _find_first_warning(view: TimelineIndex, node: str, pool: str, at: Instant) 
     first = None
     percent = 100.0
     for logged, event in reversed(view.events_between(node, 0, at.us, "storage.thin_filling")):
-        if event.fields.get("what") == "metadata" or name_of_thin_pool(event.fields.get("pool", "")) != pool:
+        is_of_data = "percent" in event.fields and event.fields.get("what") != "metadata"  # The kernel logs no usage.
+        if not is_of_data or name_of_thin_pool(event.fields.get("pool", "")) != pool:
             continue
         if float(event.fields["percent"]) > percent:
             break
