@@ -14,7 +14,6 @@ from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.logged import find_logged_changes, without_side_effects
 from pveforensics.history.changes.packages import find_package_changes
-from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Change, Interval
@@ -27,7 +26,6 @@ from pveforensics.setup.versions.settings import (
     CLUSTER_FIREWALL,
     HOSTS,
     INTERFACES,
-    LINE_SEPARATOR,
     STORAGE_CFG,
     FileId,
 )
@@ -57,8 +55,7 @@ def find_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Ch
     logged += _deleted_images(view)
     outcomes = {(change.node, change.subject, change.new) for change in logged if change.key}
     edits = [edit for edit in find_edits(view) if (edit.node, edit.subject, edit.new) not in outcomes]
-    files = [_with_new_address(view, change) for change in find_modified_files(view)]
-    every = list(_without_compared_files(view, add_authors(view, [*logged, *edits, *files])))
+    every = list(_without_compared_files(view, add_authors(view, [*logged, *edits, *find_modified_files(view)])))
     every.sort(key=lambda change: (change.at is None, change.at.us if change.at else 0, change.node, change.what))
     return tuple(without_side_effects(every))
 
@@ -70,25 +67,6 @@ def _deleted_images(view: TimelineIndex) -> Iterator[Change]:
             what = f"the ISO image {found['volume']} was deleted"
             node = view.resolve(found["node"])
             yield Change(at, node, what, "task", lines, actor=user, subject=f"volume:{found['volume']}")
-
-
-def _with_new_address(view: TimelineIndex, change: Change) -> Change:
-    """Add to a change of /etc/hosts that the node has another address there than pmxcfs resolved at its last start."""
-    hosts = current_versions(view).get(FileId(HOSTS, change.node)) if change.name == HOSTS else None
-    if hosts is None or change.at is None:
-        return change
-    entry = hosts.settings.get((f"host:{change.node}", "address"))
-    starts = [(at, start) for at, start in view.dated_events(change.node, "pmxcfs_started") if start.fields.get("ip")]
-    if entry is None or LINE_SEPARATOR in entry.text or not starts:
-        return change
-    started, start = starts[-1]
-    old = start.fields["ip"]
-    # An IPv6 address can be written in several ways.
-    if started.us > change.at.us or old == entry.text or ":" in old:
-        return change
-    what = f"{change.what} (the node's address there is now {entry.text} instead of {old})"
-    lines = distinct_lines(*change.evidence, entry.line, *start.evidence[:1])
-    return replace(change, what=what, old=old, new=entry.text, evidence=lines)
 
 
 def _without_compared_files(view: TimelineIndex, every: Sequence[Change]) -> Iterator[Change]:
