@@ -145,8 +145,7 @@ def _join_traces(traces: Iterable[Action], operations: OperationTraces) -> Itera
             own.append(chain)
             chains.append(chain)
         by_trace[id(trace)] = chain
-    saves = [trace for chain in chains for trace in chain if _is_save_of_storages(trace)]
-    return (_as_one_action(chain) for chain in chains if not _is_bare_cron_line(chain, saves))
+    return (_as_one_action(chain) for chain in chains if not _is_bare_cron_line(chain))
 
 
 def _open_chain(chains: Sequence[list[Action]], trace: Action, *, is_decided: bool) -> list[Action] | None:
@@ -160,34 +159,18 @@ def _open_chain(chains: Sequence[list[Action]], trace: Action, *, is_decided: bo
     return None
 
 
-def _is_bare_cron_line(chain: Sequence[Action], saves: Sequence[Action]) -> bool:
+def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
     """Return whether nothing shows that cron carried out a command, although that would have left a trace."""
     line = chain[0]
     is_bare = len(chain) == 1 and line.actor == CRON_JOB and line.trace is ActionTrace.REQUEST
-    return is_bare and not _does_silent_harm(line) and not _has_edited_storage(line, saves)
-
-
-def _is_save_of_storages(trace: Action) -> bool:
-    return trace.trace is ActionTrace.FILE_TIME and str(trace.resource).startswith(_WRITTEN_WITH[ResourceKind.STORAGE])
-
-
-def _has_edited_storage(line: Action, saves: Sequence[Action]) -> bool:
-    """Return whether a script without conditions edits a storage, and storage.cfg was saved right after it began."""
-    if not line.command.startswith(("pvesm set ", "pvesm remove ")) or _has_condition(line):
-        return False
-    _, last_us = _period_of_effects(line)
-    return any(line.at.us <= _latest_us(save) and save.at.us <= last_us for save in saves)
-
-
-def _has_condition(line: Action) -> bool:
-    return any(_CONDITION.search(cited.text) for cited in line.evidence)
+    return is_bare and not _does_silent_harm(line)
 
 
 def _does_silent_harm(line: Action) -> bool:
     """Return whether a script without conditions takes something away with a command that nothing logs."""
     takes_away = line.verb is Verb.BLOCK or line.command.startswith(_SILENT_REMOVALS)
     is_harmful = takes_away and line.verb in _HARMFUL_VERBS
-    return is_harmful and not _has_condition(line)
+    return is_harmful and not any(_CONDITION.search(cited.text) for cited in line.evidence)
 
 
 def _continues(chain: Sequence[Action], trace: Action) -> bool:

@@ -1,13 +1,10 @@
 """Each action is listed once, with the account that asked for it."""
 
 import pytest
-from support.bundles.edited_node import STORAGES, EditedNode
-from support.bundles.pve import pack
 from support.bundles.repair_logs import RepairLog
 
 from pveforensics.model.action_wording import describe_actions
 from pveforensics.model.actions import Verb
-from pveforensics.pipeline import analyze
 
 
 def sentences(log):
@@ -179,21 +176,6 @@ def test_a_task_after_its_cron_line_is_automatic_and_that_line_alone_is_no_actio
         log.say(second, "CRON[91]: (root) CMD (qm status 100 | grep -q running || /usr/sbin/qm start 100)")
     log.task(701, "qmstart", 100, "root@pam", program="qm")
     assert actions(log) == [("start", "a cron job", True)]
-
-
-@pytest.mark.parametrize(
-    ("condition", "delay_s", "is_of_cron"),
-    [("", 0, True), ("", -1, False), ("", 30, False), ("test -e /run/ready && ", 0, False)],
-)
-def test_cron_has_edited_a_storage_if_its_file_was_saved_right_then(tmp_path, condition, delay_s, is_of_cron):
-    node = EditedNode()
-    node.now += 600
-    node.say(f"CRON[91]: (root) CMD ({condition}pvesm set ssd --disable 0)")
-    node.now += delay_s
-    node.edit(STORAGES, "content iso", "content iso,vztmpl")
-    last = analyze([node.collect(tmp_path)], pack()).history.actions[-1]
-    expected = (Verb.ENABLE, "a cron job") if is_of_cron else (Verb.CHANGE, "")
-    assert (last.verb, last.actor, last.can_be_repair) == (*expected, True)
 
 
 def test_only_the_tasks_at_fixed_intervals_are_automatic():
