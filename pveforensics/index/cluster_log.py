@@ -1,4 +1,4 @@
-"""The edits of guests that only the cluster log has, because the journal of their node is missing."""
+"""The requests to edit a guest, which the journal of their node and the cluster log both record."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -30,8 +30,18 @@ class ClusterLogUpdate(NamedTuple):
     lines: tuple[Evidence, ...]
 
 
+def updates_in_journals(view: TimelineIndex) -> Iterator[ClusterLogUpdate]:
+    """Yield each `update VM` line once, although the cluster log of every node repeats it."""
+    seen = set()
+    for at, event in view.events_of_all("guest.updated"):
+        guest, options = f"{event.fields['type'].lower()}:{event.fields['vmid']}", event.fields["options"]
+        if (identity := (at.us // SECOND, guest, options)) not in seen:
+            seen.add(identity)
+            yield ClusterLogUpdate(at, event.node, event.fields["user"], event.program, guest, options, event.evidence)
+
+
 def updates_without_journal(view: TimelineIndex) -> Iterator[ClusterLogUpdate]:
-    """Yield each such edit once."""
+    """Yield the edits that only the cluster log has, because the journal of their node is missing."""
     logged = SortedTimes.build(at for at, _ in view.events_of_all("guest.updated"))
     for at, _, row, lines in dated_rows(view, "clusterlog", "time"):
         update = _GUEST_UPDATE.match(row["msg"])

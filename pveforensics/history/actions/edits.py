@@ -20,10 +20,11 @@ from pveforensics.history.operations.record import ROOT, Channel
 from pveforensics.history.operations.site_units import requester_by_units
 from pveforensics.history.operations.tools import origin_of_tool
 from pveforensics.index.by_node import remembered
+from pveforensics.index.cluster_log import ClusterLogUpdate, updates_in_journals
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import refused_requests, web_requests
-from pveforensics.model import Change, Event, join_names
+from pveforensics.model import Change, join_names
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
 from pveforensics.model.changes import HOST_KEYS, REWRITTEN_FILES, SECTION_KEY
@@ -57,27 +58,21 @@ class _EditAnswer(NamedTuple):
 
 
 def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
-    """Yield each `update VM` line once, although the cluster log of every node repeats it."""
-    seen = set()
-    for at, event in view.events_of_all("guest.updated"):
-        guest = guest_resource(f"{event.fields['type'].lower()}:{event.fields['vmid']}")
-        identity = (at.us // SECOND, guest, event.fields["options"])
-        if identity not in seen:
-            seen.add(identity)
-            actor = _requester_of_update(view, at, event, guest.name)
-            update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], actor)
-            update = replace(update, logged_options=event.fields["options"])
-            yield with_options(with_answer(view, update, event.program), event.fields["options"])
+    """Yield the edits of guests that a journal has."""
+    for update in updates_in_journals(view):
+        guest, actor = guest_resource(update.guest), _requester_of_update(view, update)
+        edit = Action(update.at, update.node, Verb.CHANGE, guest, ActionTrace.TASK, update.lines[:1], actor)
+        edit = replace(edit, logged_options=update.options)
+        yield with_options(with_answer(view, edit, update.program), update.options)
 
 
-def _requester_of_update(view: TimelineIndex, at: Instant, update: Event, guest: str) -> str:
-    user = update.fields["user"]
-    if user != ROOT:
-        return user
-    if origin := origin_of_tool(view, update.node, guest, at):
+def _requester_of_update(view: TimelineIndex, update: ClusterLogUpdate) -> str:
+    if update.user != ROOT:
+        return update.user
+    if origin := origin_of_tool(view, update.node, update.guest, update.at):
         return origin
     is_of_tool = CHANNELS.get(update.program) is Channel.TOOL
-    return requester_by_units(view, update.node, at, at) if is_of_tool else user
+    return requester_by_units(view, update.node, update.at, update.at) if is_of_tool else ROOT
 
 
 def with_answer(view: TimelineIndex, update: Action, program: str) -> Action:

@@ -1,6 +1,6 @@
 """The versions of the configuration that a node has anyway: its files, their copies, snapshots and logged requests."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.setting_values import is_listed_key
 from pveforensics.index.by_node import remembered
-from pveforensics.index.cluster_log import updates_without_journal
+from pveforensics.index.cluster_log import ClusterLogUpdate, updates_in_journals, updates_without_journal
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -35,7 +35,7 @@ from pveforensics.setup.versions.settings import (
     read_deciding_lines,
     read_settings,
 )
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import Instant
 
 VersionOfFile = tuple[FileId, FileVersion]
 
@@ -77,7 +77,7 @@ def earlier_versions(view: TimelineIndex) -> Iterator[VersionOfFile]:
         yield identify_file(dump), _saved_copy(view, dump)
     for version in _corosync_copies(view)[:-1]:
         yield FileId(COROSYNC_CONF), version
-    yield from _logged_requests(view)
+    yield from _requested_versions(updates_in_journals(view))
     yield from recorded_versions(view, current_versions(view))
 
 
@@ -152,21 +152,13 @@ def _parent_snapshot(view: TimelineIndex, dump: Snapshot) -> Iterator[FileVersio
         yield FileVersion(ValueSource.SNAPSHOT, gather_settings(guest_lines(dump, parent)), taken, taken)
 
 
-def _logged_requests(view: TimelineIndex) -> Iterator[VersionOfFile]:
-    """Yield each `update VM` line once, although the cluster log of every node repeats it."""
-    seen = set()
-    for at, event in view.events_of_all("guest.updated"):
-        guest = f"{event.fields['type'].lower()}:{event.fields['vmid']}"
-        identity = (at.us // SECOND, guest, event.fields["options"])
-        if identity not in seen and event.evidence:
-            seen.add(identity)
-            settings = _with_deletions(list(_parse_options(guest, event.fields["options"], event.evidence[0])))
-            yield file_of_guest(guest), FileVersion(ValueSource.LOG, settings, at, at, event.fields["user"], event.node)
-
-
 def requests_in_cluster_log(view: TimelineIndex) -> Iterator[VersionOfFile]:
-    """Yield the requests that no journal has, such as the last ones of a node that lost its power."""
-    for update in updates_without_journal(view):
+    """Return the requests that no journal has, such as the last ones of a node that lost its power."""
+    return _requested_versions(updates_without_journal(view))
+
+
+def _requested_versions(updates: Iterable[ClusterLogUpdate]) -> Iterator[VersionOfFile]:
+    for update in updates:
         for line in update.lines[:1]:
             settings = _with_deletions(list(_parse_options(update.guest, update.options, line)))
             version = FileVersion(ValueSource.LOG, settings, update.at, update.at, update.user, update.node)
