@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.outlook.placement.checks import PlacementCheck, check_guest, first_nodes_alike, is_portable
 from pveforensics.outlook.placement.selection import NodeChoice
-from pveforensics.setup.parts import AffinityRule
+from pveforensics.setup.collected.affinity import affinity_of
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
 from pveforensics.whatif.outcome import StartAttempt
 
@@ -28,7 +28,6 @@ class ClusterIndex:
             for resource in configuration.resources or ()
             if resource.state != "ignored" and resource.sid in state.guests
         }
-        self._node_rules = {sid: rule for rule in configuration.rules or () for sid in rule.resources}
         self._checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
         self._passed_checks: dict[tuple[str, str], tuple[PlacementCheck, ...]] = {}
         # The runs of all scenarios fill these, because most of them ask the same questions again.
@@ -39,15 +38,10 @@ class ClusterIndex:
         """Return the guests that are on the nodes before any failure."""
         return [sid for node in nodes for sid in self.guests_by_node.get(node, ())]
 
-    def rule_of(self, sid: str) -> AffinityRule | None:
-        """Return the node affinity rule or the group of an HA resource."""
-        return self._node_rules.get(sid) or (self.state.configuration.groups or {}).get(self.resources[sid].group)
-
     def has_unknown_group(self, sid: str) -> bool:
         """Return whether an HA resource is in a group, and the bundle lacks the definitions of the groups."""
-        return (
-            bool(self.resources[sid].group) and self.state.configuration.groups is None and sid not in self._node_rules
-        )
+        configuration, resource = self.state.configuration, self.resources[sid]
+        return bool(resource.group) and configuration.groups is None and sid not in configuration.rules_by_sid
 
     def related_to(self, sid: str) -> frozenset[str]:
         """Return the guests that a guest must be kept apart from or together with."""
@@ -121,7 +115,8 @@ class ClusterIndex:
             is_running = bool(guest.is_running)
         else:
             is_running = state is ServiceState.STARTED
-        return ManagedService(resource, self.rule_of(sid), state, guest.node, is_running, was_running=is_running)
+        rule = affinity_of(self.state.configuration, resource)
+        return ManagedService(resource, rule, state, guest.node, is_running, was_running=is_running)
 
     def _initial_state(self, sid: str) -> ServiceState:
         """Return the state of a resource. One that is in transition is taken to have reached its requested state."""

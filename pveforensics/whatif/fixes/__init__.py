@@ -27,13 +27,13 @@ class FoundFix(Struct, frozen=True):
 
 
 def find_fixes(
-    state: ClusterState, outcomes: Sequence[ScenarioOutcome], counted: Sequence[ScenarioOutcome] | None = None
+    state: ClusterState, outcomes: Sequence[ScenarioOutcome], counted: Sequence[ScenarioOutcome]
 ) -> list[FoundFix]:
     """Return the distinct fixes for the outcomes, the proven ones first. Every bad outcome has at least one.
 
     `counted` limits the harms to cure to those of these parts of the outcomes.
     """
-    search = FixSearch(state, outcomes, outcomes if counted is None else counted)
+    search = FixSearch(state, outcomes, counted)
     search.run()
     by_failures = {outcome.failures: outcome for outcome in outcomes}
     proven = [

@@ -152,7 +152,7 @@ class GuestCandidates:
 
     def _uses_groups(self, sid: str) -> bool:
         """Return whether to write a group. Proxmox VE 9 accepts rules only after it has migrated all groups."""
-        if any(sid in rule.resources for rule in self._configuration.rules or ()):
+        if sid in self._configuration.rules_by_sid:
             return False
         if self._configuration.groups:
             return True

@@ -36,7 +36,7 @@ def fixes_for(tmp_path):
         failures = parse_failures(state, scenario.split())
         scenarios = [failures] if len(failures) > 1 else [(failure,) for failure in single_failures(state)]
         outcomes = list(map(ScenarioPlayer(state).play, scenarios))
-        found = find_fixes(state, outcomes)
+        found = find_fixes(state, outcomes, outcomes)
         assert all(any(each.failures in fix.defuses for fix in found) for each in outcomes if each.is_bad)
         return [fix for fix in found if failures in fix.defuses]
 
