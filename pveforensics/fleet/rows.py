@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TypeVar
 
 import msgspec
@@ -348,28 +348,23 @@ def _main_failure(summary: schema.IncidentSummary, findings: Mapping[str, schema
     return MainFailure(rule=main.rule, title=main.title, confidence=main.confidence, began_with=began_with)
 
 
-def _repair_goals(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
-    """Map finding ids to their most urgent repair. The main finding of an incident stands for all of its findings."""
-    goals: dict[str, str] = {}
-    for repair in document.repairs:
-        heads = [incident_facts[finding_id].head_id for finding_id in repair.findings if finding_id in incident_facts]
-        for finding_id in (*repair.findings, *heads):
-            goals.setdefault(finding_id, f"Follow the steps in the report: {repair.goal}")
-    return goals
+def _with_heads(finding_ids: Sequence[str], incident_facts: Mapping[str, _IncidentFacts]) -> list[str]:
+    """Return the ids with the main finding of each incident, which stands for all of its findings."""
+    return [*finding_ids, *(incident_facts[each].head_id for each in finding_ids if each in incident_facts)]
 
 
 def _first_actions(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
-    """Map finding ids to the goal of their repair, or else to the first recommended step.
+    """Map finding ids to the goal of their most urgent repair, or else to the first recommended step.
 
     A step with a caution is left out, since only its report warns.
     """
-    advised = []
-    for step in document.steps:
-        heads = [incident_facts[finding_id].head_id for finding_id in step.findings if finding_id in incident_facts]
-        advised += [(finding_id, step.remedy) for finding_id in (*step.findings, *heads)]
+    advised = [(each, step.remedy) for step in document.steps for each in _with_heads(step.findings, incident_facts)]
     own = [(finding.id, remedy) for finding in document.findings for remedy in finding.remedies]
     states = {finding.id for finding in document.findings if finding.kind == FindingKind.STATE}
-    actions = _repair_goals(document, incident_facts)
+    actions: dict[str, str] = {}
+    for repair in document.repairs:
+        for finding_id in _with_heads(repair.findings, incident_facts):
+            actions.setdefault(finding_id, f"Follow the steps in the report: {repair.goal}")
     for finding_id, remedy in (*advised, *own):
         # A state needs no diagnosis, so its repair comes first.
         is_diagnosis_of_state = finding_id in states and remedy.step == "look"
