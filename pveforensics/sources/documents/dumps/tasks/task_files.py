@@ -197,16 +197,13 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
     rows = (*finished_backups(lines), *(unfinished_backups(lines) if result != "ok" else ()))
     rows += tuple(notifications_of_job(lines) if result == "error" else ())
     at = task_start_us(upid)
-    fields |= _details_of_log(lines, fields, text.began)
+    fields |= _details_of_type(lines, fields) | _time_until_failure(lines, fields, text.began)
     if any(line.startswith("task started by HA resource agent") for line in lines[:5]):
         fields["started_by"] = "ha"
     if any("remote: started tunnel worker" in line for line in lines[:20]):
         fields["to_other_cluster"] = "yes"
     if not result and not any(map(_LIKE_AN_END.search, lines[-5:])):
         fields["breaks_off"] = "yes"
-    fields |= _details_of_deletion(lines, fields)
-    fields |= _details_of_restore(lines, fields)
-    fields |= _details_of_start(lines, fields)
     fields |= _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
     if fields["type"] != "vzdump":
@@ -225,21 +222,31 @@ def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
     return 1, "", ""
 
 
-def _details_of_start(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
-    """Return `incoming` for the start of a VM on the target of a live migration."""
-    is_incoming = fields["type"] == "qmstart" and any(line.startswith("migration listens on ") for line in lines)
-    return {"incoming": "yes"} if is_incoming else {}
+def _details_of_type(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
+    """Return the fields that only some types of task have, whatever their result.
 
-
-def _details_of_restore(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
-    """Return the `archive` of a restore whatever its result, or an empty mapping for any other task."""
-    return {"archive": restored_archive(lines)} if fields["type"] in ("qmrestore", "vzrestore") else {}
-
-
-def _details_of_deletion(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
-    """Return the `spared_volumes` of a task that deletes the volumes of a container, if it has any."""
-    spared = spared_volumes(lines) if fields["type"] in ("vzrestore", "vzdestroy") else ""
-    return {"spared_volumes": spared} if spared else {}
+    A backup has the `names` of its guests, such as `vm:101=web`, and `left_stopped` and `restart_reason` for a guest
+    that it could not start again. A restore has its `archive`, and the ID of the guest in it in `restored_from`. A task
+    that deletes the volumes of a container has `spared_volumes`, and the removal of a volume group or a thin pool has
+    `removed_volumes`. The start of a VM on the target of a live migration has `incoming`.
+    """
+    task_type = fields["type"]
+    details = details_of_resize(lines) if task_type == "resize" else {}
+    if task_type == "vzdump":
+        if names := names_of_guests(lines, fields["tid"]):
+            details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
+        details["left_stopped"], details["restart_reason"] = failed_restart(lines)
+    elif task_type in ("qmrestore", "vzrestore"):
+        details["archive"] = restored_archive(lines)
+        if vmid := restored_vmid(lines):
+            details["restored_from"] = vmid
+    elif task_type in ("lvmremove", "lvmthinremove"):
+        details["removed_volumes"] = removed_volumes(lines)
+    elif task_type == "qmstart" and any(line.startswith("migration listens on ") for line in lines):
+        details["incoming"] = "yes"
+    if task_type in ("vzrestore", "vzdestroy") and (spared := spared_volumes(lines)):
+        details["spared_volumes"] = spared
+    return details
 
 
 def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
@@ -262,32 +269,18 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     return {"stopped_for_s": seconds_stopped(lines), "undated_end": "yes" if is_undated else ""}
 
 
-def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) -> dict[str, str]:
-    """Return the optional fields of a task log. `began` is the first local time that the log states.
+def _time_until_failure(lines: Sequence[str], fields: dict[str, str], began: str) -> dict[str, str]:
+    """Return `failed_after_s`, the seconds from the start of a failed task to its last error, if the log dates both.
 
-    A backup has the `names` of its guests, such as `vm:101=web`, and `left_stopped` and `restart_reason` for a guest
-    that it could not start again. A failed task has `failed_after_s`, the seconds from its start to its last error, if
-    the log dates both. A restore has the ID of the guest whose backup it read in `restored_from`. The removal of
-    a volume group or a thin pool has its `removed_volumes`.
+    `began` is the first local time that the log states.
     """
-    details = details_of_resize(lines) if fields["type"] == "resize" else {}
-    if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
-        details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
-    if fields["type"] == "vzdump":
-        details["left_stopped"], details["restart_reason"] = failed_restart(lines)
-    elif fields["type"] in ("qmrestore", "vzrestore") and (vmid := restored_vmid(lines)):
-        details["restored_from"] = vmid
-    elif fields["type"] in ("lvmremove", "lvmthinremove"):
-        details["removed_volumes"] = removed_volumes(lines)
     failures = failure_times(lines) if fields["result"] == "error" else []
     first_us = parse_local(began)
     if not failures or first_us is None or failures[-1] < first_us:
-        return details
+        return {}
     # A UPID holds UTC and the log local time. They differ by whole quarter hours, unless the task had to wait.
     waited_us = (first_us - (task_start_us(fields) or first_us)) % (15 * MINUTE)
-    if waited_us < MINUTE:
-        details["failed_after_s"] = str((failures[-1] - first_us + waited_us) // SECOND)
-    return details
+    return {"failed_after_s": str((failures[-1] - first_us + waited_us) // SECOND)} if waited_us < MINUTE else {}
 
 
 def _cluster_log(page: DocumentPage) -> CommandOutput:
