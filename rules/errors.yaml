@@ -498,7 +498,7 @@
 - id: storage-not-on-node
   means: missing
   match: 'storage ''(?P<storage>[^'']+)'' is not available on node ''(?P<host>[^'']+)'''
-  because: "storage {error.fields.storage} was not available on {error.fields.host}"
+  because: "the Nodes option of storage {error.fields.storage} did not include {error.fields.host}"
   sample: "storage 'fast' is not available on node 'beta'"
   fix:
     - text: "Select a storage that is available on {error.fields.host} (`--targetstorage`), or add that node to the node list of storage {error.fields.storage}"
