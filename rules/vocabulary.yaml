@@ -273,7 +273,7 @@ states:
     left_paused: {fields: guest status closed_by}
     down_for_backup: {fields: guest limit crawls closed_by}
     frozen_by_backup: {fields: guest why closed_by}
-    resumed: {fields: guest actor why paused_by storage closed_by}
+    resumed: {fields: guest actor why paused_by storage suspects closed_by}
     left_stopped: {fields: guest actor managed operation hook_of bulk}
     started_again: {fields: guest actor requester managed why closed_by operation hook_of bulk unsaved restore}
     missed: {fields: guest managed why actor prepared restore usual former actual waits_for delay_s corrected closed_by}

@@ -37,9 +37,10 @@ def _resumed(outage: Outage, resume: Observation) -> Interval:
     fields = {
         "guest": guest,
         "actor": resume.actor,
-        "why": "full" if full else pause.condition or "request",
+        "why": pause.condition or ("full" if full else "request"),
         "paused_by": "" if full else pause.actor,
         "storage": full.actual if full else "",
+        "suspects": " or ".join(full.similar) if full else "",
         "closed_by": ClosedBy.BACK.value,
     }
     lines = dict.fromkeys((*pause.evidence, *(full.evidence if full else ()), *resume.evidence))

@@ -25,6 +25,17 @@ def storages_of_resumed(view: TimelineIndex, resume: GuestRequest) -> set[str]:
     return {disk.storage for at in times for disk in setup_of(view).disks(resume.guest, at).value or ()}
 
 
+def storages_maybe_full(view: TimelineIndex, resume: GuestRequest, paused: Instant) -> tuple[str, ...]:
+    """Return the storages of a paused VM whose usage no sample shows. `werror` can make any I/O error pause it."""
+    disks = setup_of(view).disks(resume.guest, paused).or_else(())
+    if any("werror" in disk.options or "rerror" in disk.options for disk in disks):
+        return ()
+    names = sorted({disk.storage for disk in disks if disk.holds_data and disk.storage})
+    storages = (MetricSubject("storage", name, resume.node) for name in names)
+    store = view.timeline.metric_store
+    return tuple(each.name for each in storages if not store.samples(each, paused, resume.at, coarsest_s=60))
+
+
 def exhausted_storages(
     view: TimelineIndex, resume: GuestRequest, since: Instant | None, until: Instant
 ) -> Iterator[tuple[str, Exhaustion]]:

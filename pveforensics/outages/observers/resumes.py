@@ -4,6 +4,7 @@ A resume also succeeds for a running VM. It therefore shows a pause only if a se
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -17,6 +18,7 @@ from pveforensics.history.storage.resumed_writers import (
     REPAIR_S,
     exhausted_storages,
     find_resume_by_monitor,
+    storages_maybe_full,
     storages_of_resumed,
 )
 from pveforensics.history.storage.sampled_storages import Exhaustion
@@ -35,6 +37,8 @@ from pveforensics.timebase import SECOND, Meaning
 _PAUSING_TASKS = ("qmigrate", "qmmove", "qmpause", "qmrollback", "qmsnapshot", "qmsuspend", "vzdump")
 """These pause a VM themselves, so people and scripts resume it afterward as a precaution."""
 _DOUBLE_CLICK_S = 5
+_SHORTEST_IDLE_S = 600
+"""A desktop system in a VM goes back to sleep only after it has been idle for this long, and then needs a resume too."""
 
 
 class _ResumeSeries(NamedTuple):
@@ -101,7 +105,7 @@ def _from_logs(
         is_routine = _is_routine(view, repair)
         pause = _pause_on_logged_storage(view, exhaustions, repair)
         if pause is None and not is_routine:
-            pause = _pause_at_refused_start(view, repair) or _pause_at_repeated_resume(repair)
+            pause = _pause_at_futile_task(view, repair)
         if pause:
             shown.append(_ShownPause(pause, repair.resumes[-1]))
             yield from _until_last_resume(view, pause, repair)
@@ -165,20 +169,24 @@ def _pause_on_logged_storage(
     return None
 
 
-def _pause_at_refused_start(view: TimelineIndex, repair: _ResumeSeries) -> Observation | None:
-    """Return the pause of a VM that somebody took for stopped, although it had a process."""
-    last = repair.resumes[-1]
+def _pause_at_futile_task(view: TimelineIndex, repair: _ResumeSeries) -> Observation | None:
+    """Return the pause of a VM that needed a second resume, or that somebody took for stopped and tried to start.
+
+    By default, QEMU pauses a VM only for a lack of space. One that pauses again at once likely still lacks it.
+    """
+    first, last = repair.resumes[0], repair.resumes[-1]
     tasks = requests_between(view, last.guest, max(repair.since_us, repair.ran_us), last.at.us)
     starts = (task for task in tasks if task.type == "qmstart" and task.requester not in AUTOMATIC_ACTORS)
-    refused = next((start for start in starts if start.status.endswith("already running")), None)
-    if refused is None:
+    refused = [start for start in starts if start.status.endswith("already running")]
+    gaps_s = [later.at.seconds_since(earlier.at) for earlier, later in pairwise(repair.resumes)]
+    is_repeated = sum(gaps_s) > _DOUBLE_CLICK_S
+    if not is_repeated and not refused:
         return None
-    return _likely_pause(min(refused, repair.resumes[0], key=lambda task: task.at), "refused_start")
-
-
-def _pause_at_repeated_resume(repair: _ResumeSeries) -> Observation | None:
-    first, last = repair.resumes[0], repair.resumes[-1]
-    return _likely_pause(first, "repeated_resume") if last.at.seconds_since(first.at) > _DOUBLE_CLICK_S else None
+    sign = min(first, *refused[:1], last, key=lambda task: task.at)
+    suspects = storages_maybe_full(view, first, sign.at)
+    has_relapsed = any(_DOUBLE_CLICK_S < gap_s < _SHORTEST_IDLE_S for gap_s in gaps_s)
+    defect = Defect(DefectKind.FULL, actual=" or ".join(suspects) if has_relapsed else "", similar=suspects)
+    return replace(_likely_pause(sign, "repeated_resume" if is_repeated else "refused_start"), defect=defect)
 
 
 def _pause_beside_other_vm(

@@ -17,7 +17,11 @@ headline:
   now_many: "are likely paused"
   recovered: "resumed"
   nodes_after: on
-  mechanism: "QEMU logs nothing when it pauses a VM after an I/O error, so the pause can have begun earlier."
+  because: "[[storage {pause.fields.storage} was full]]"
+  inferred: true
+  lead: "No logged task had paused the VM."
+  mechanism: "By default, QEMU pauses a VM whose write fails for lack of space. It logs nothing, so the pause can have begun earlier."
+  question: "[[Whether storage {pause.fields.suspects} was full. Nothing in the bundle has the usage at that time, so check the usage graph of the storage first.]]"
 check: {name: "Pauses that only a resume shows", fallback: true}
 course: outage
 impact: {effect: hung, text: "Likely paused"}

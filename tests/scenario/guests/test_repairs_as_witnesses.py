@@ -43,6 +43,27 @@ def test_a_resume_after_a_refused_start_or_another_resume_ends_a_pause(task, sta
     assert [row.start.meaning.is_latest for row in leading_rows(case)] == [True]
 
 
+@pytest.mark.parametrize(
+    ("first_task", "second", "options", "cause", "suspects"),
+    [
+        ("qmresume", 660, "", "ssd", "ssd"),
+        ("qmresume", 1800, "", "", "ssd"),
+        ("qmstart", 660, "", "", "ssd"),
+        ("qmresume", 660, ",werror=stop", "", ""),
+    ],
+    ids=["paused again at once", "asleep again", "refused start", "paused by any error"],
+)
+def test_only_a_prompt_second_resume_blames_the_storage(first_task, second, options, cause, suspects):
+    log = TaskLog()
+    log.others[VM_FILE.format(100)] = f"ide2: iso:iso/a.iso,media=cdrom\nscsi0: ssd:vm-100-disk-0,size=8G{options}\n"
+    log.run(600, 601, first_task, 100, REFUSED if first_task == "qmstart" else "OK")
+    log.run(second, second + 1, "qmresume", 100)
+    case = log.analyze()
+    [pause] = [state for state in case.history.intervals if state.state == "resumed"]
+    assert (pause.fields["storage"], pause.fields["suspects"]) == (cause, suspects)
+    assert case.repairs == ()
+
+
 @pytest.mark.parametrize(("storage", "paused"), [("nas", {"vm:100", "vm:101"}), ("local-lvm", {"vm:100"})])
 def test_a_single_resume_counts_beside_a_paused_vm_on_the_same_storage(storage, paused):
     log = with_disks(TaskLog(), vm100="nas", vm101=storage)
