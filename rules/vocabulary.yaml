@@ -305,7 +305,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar alternatives emptied_at_boot vms_run option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied server, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage gap lost_by kept_by logs_links ended_with_edit kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backed_up_server backing_up hung_backup overcommitted size promised busiest warned_at writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage gap lost_by kept_by logs_links ended_with_edit kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backed_up_server backing_up hung_backup overcommitted size promised busiest warned_at writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error unmounted imported_as name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed guest_io writing}
     degraded: {fields: storage kind source pool ids also holds how devices unusable phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}

@@ -555,6 +555,8 @@ def _has_ended(finding: Finding) -> bool:
     """Return whether the logs show the end of a state. A lost node can rejoin within the second of its loss."""
     if finding.end is None or finding.ending is Ending.LAPSED:
         return False
+    if finding.ending is Ending.LAST_MESSAGE and finding.end.meaning.is_earliest:
+        return False
     return finding.end != finding.start or (finding.class_ == "node_lost" and finding.ending is Ending.RECOVERY)
 
 

@@ -61,6 +61,7 @@ class RequestedStops:
             if failure := _failed_operation(stop, naming):
                 return unplanned, failure
             blocker = _late_failed_return(stop, naming) or self._quorum_lost_at_stop(stop)
+            blocker = blocker or _awaited_storage(stop, naming)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown)
@@ -335,6 +336,14 @@ def _late_failed_return(stop: GuestOutage, naming: SpanIndex[Finding]) -> Findin
     during = naming.touching(stop.down_from.us, stop.down_to.us)
     attempts = (failure for failure in during if is_failed_start(failure) or has_held_up_guest(failure))
     return next((attempt for attempt in attempts if _is_within(stop, start_us(attempt))), None)
+
+
+def _awaited_storage(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the storage that a stopped guest waited for. Its outage names no other guest that was already off."""
+    is_over = stop.planned and stop.down_to is not None
+    during = naming.touching(*open_span(stop.down_from, stop.down_to)) if is_over else ()
+    outages = (each for each in during if each.is_about("storage") and each.course is Course.OUTAGE)
+    return next((outage for outage in outages if _is_within(stop, start_us(outage))), None)
 
 
 def _failed_preparation(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

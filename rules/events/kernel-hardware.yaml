@@ -98,6 +98,19 @@
       fields: {}
   not:
     - 'Mar  4 02:14:31 alpha kernel: DMAR: IOMMU enabled'
+- id: hba-probe-failed
+  kind: hardware.driver_refused
+  says: The driver of an LSI or Broadcom HBA failed to initialize it. Its disks are unavailable.
+  program: [kernel]
+  match: '(?P<device>(?P<driver>mpt[23]sas)_cm\d+): failure at \S+/_scsih_probe\(\)!'
+  versions: all
+  source: 'torvalds/linux:drivers/scsi/mpt3sas/mpt3sas_scsih.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: mpt3sas_cm0: failure at drivers/scsi/mpt3sas/mpt3sas_scsih.c:12348/_scsih_probe()!'
+      fields: {device: mpt3sas_cm0, driver: mpt3sas}
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: mpt3sas_cm0: port enable: SUCCESS'
 - id: driver-refused
   kind: hardware.driver_refused
   says: A driver failed to initialize a device, such as a disk controller or NIC. The device is unavailable.

@@ -1421,6 +1421,32 @@
         sector: '81920'
   not:
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdq] Attached SCSI disk'
+- id: nvme-power-saving
+  kind: storage.nvme_asleep
+  says: An NVMe disk no longer responds on the PCIe bus. The kernel suspects a power-saving state from which it does not wake up.
+  program: [kernel]
+  match: 'nvme (?P<dev>nvme\d+): (?:Does your device have a faulty power saving mode enabled|Try "nvme_core\.default_ps_max_latency_us=0 )'
+  versions: Linux 5.19 and later
+  source: 'torvalds/linux:drivers/nvme/host/pci.c'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: nvme nvme0: Does your device have a faulty power saving mode enabled?'
+      fields: {dev: nvme0}
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: nvme nvme0: 8/0/0 default/read/poll queues'
+- id: ata-link-up
+  kind: storage.disk_link_up
+  says: A SATA port has a link to its disk, as at boot, after a reset of the port or when a disk is plugged in.
+  program: [kernel]
+  match: '(?P<port>ata\d+): SATA link up [36]\.0 Gbps '
+  versions: all
+  source: 'torvalds/linux:drivers/ata/libata-core.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: ata5: SATA link up 6.0 Gbps (SStatus 133 SControl 300)'
+      fields: {port: ata5}
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: ata5: SATA link down (SStatus 0 SControl 300)'
 - id: scsi-attached
   kind: storage.disk_attached
   says: The kernel attached a SCSI disk and assigned it a device name.

@@ -91,6 +91,54 @@
   not:
     - 'Mar 14 02:12:11 alpha systemd[1]: run-user-0.mount: Deactivated successfully.'
 
+- id: sd-pool-unmounted
+  kind: pool.unmounted
+  says: A top-level directory or a container's subvolume was unmounted, as happens when a ZFS pool is exported.
+  program: [systemd]
+  pid: '1'
+  match: '^(?P<path>[\w.\\]+|[\w.\\-]+-subvol\\x2d[\w\\]+)\.mount: (?:Deactivated successfully|Succeeded)\.'
+  general: true
+  versions: systemd 240 and later
+  source: 'systemd/systemd:src/core/unit.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: tank.mount: Deactivated successfully.'
+      fields: {path: tank}
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: tank-subvol\x2d200\x2ddisk\x2d0.mount: Deactivated successfully.'
+      fields: {path: 'tank-subvol\x2d200\x2ddisk\x2d0'}
+  not:
+    - 'Mar 14 02:12:11 alpha systemd[1]: run-user-0.mount: Deactivated successfully.'
+
+- id: transient-unit-started
+  kind: transient.started
+  says: A command was started in the background through systemd-run.
+  program: [systemd]
+  pid: '1'
+  match: '^Started (?P<name>[\w.@-]+)\.service - \[systemd-run\] /\S*/(?P<program>[\w.-]*\w)'
+  general: true
+  versions: systemd 257 and later
+  source: 'systemd/systemd:src/run/run.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: Started sync-media.service - [systemd-run] /usr/bin/rsync -a /srv/media /mnt/bulk.'
+      fields: {name: sync-media, program: rsync}
+  not:
+    - 'Mar 14 02:12:11 alpha systemd[1]: Started cron.service - Regular background program processing daemon.'
+
+- id: bulk-copy-announced
+  kind: storage.bulk_copy
+  says: A script announced that it writes a large amount of data to a directory.
+  match: '^(?:Copying|Importing|Moving|Restoring|Syncing|Writing) (?P<size>\d[\d.]* ?[GT]i?B) (?:\S+ ){0,4}to (?P<path>/[\w./-]*\w)'
+  general: true
+  versions: all
+  source: Scripts of the site
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha sync-media[991]: Syncing 640 GiB from nas to /mnt/bulk/media'
+      fields: {size: 640 GiB, path: /mnt/bulk/media}
+  not:
+    - 'Mar 14 02:12:11 alpha sync-media[991]: Syncing 64 files to /mnt/bulk/media'
+
 - id: notification-sent
   kind: notification.sent
   says: A notification was passed to its target. For mail, the line does not show whether it was delivered.

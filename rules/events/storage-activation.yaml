@@ -366,3 +366,17 @@
       fields: {dir: '/mnt/pve/nas1', storage: 'nas1'}
   not:
     - 'Mar 14 02:13:07 alpha pvestatd[2061]: mkdir /mnt/pve/nas1/images: Permission denied at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389.'
+- id: st-directory-io-error
+  kind: storage.unreachable
+  general: true
+  says: A directory storage could not be activated because its file system returns I/O errors.
+  program: [pvestatd]
+  match: '^mkdir (?P<dir>/[^:]+): Input/output error at /usr/share/perl5/PVE/Storage/'
+  versions: PVE 5-8
+  source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm (activate_storage)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pvestatd[2061]: mkdir /mnt/ssd/images: Input/output error at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389.'
+      fields: {dir: '/mnt/ssd/images'}
+  not:
+    - 'Mar 14 02:13:07 alpha pvestatd[2061]: mkdir /mnt/ssd/images: Permission denied at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389.'

@@ -127,7 +127,6 @@
     - '^(?:sd|sr|scsi|ses) \d+:\d+:\d+:\d+: (?:Attached (?:scsi|Enclosure) |Direct-Access |CD-ROM |Enclosure |RAID +\w|alua: (?:supports |device |transition timeout set))'
     - '^scsi host\d+: (?:ahci|ata_piix|usb-storage|uas$|Virtio SCSI HBA|Fusion MPT|Avago SAS|hpsa|smartpqi)'
     - ': (?:[SP]ATA max |ATA-\d+: |ATAPI: |DUMMY$|\d+ sectors, multi |configured for (?:UDMA/1|MWDMA)|Features: |supports DRM functions and may not be fully accessible|Enabling discard_zeroes_data|NCQ Send/Recv Log not supported)'
-    - ': SATA link up [36]\.0 Gbps '
     - '^nvme nvme\d+: (?:\d+/\d+/\d+ default/read/poll queues|allocated \d+ MiB host memory buffer|(?:Shutdown timeout|D3 entry latency) set to |missing or invalid SUBNQN field)'
     - '^virtio_blk virtio\d+: (?:\d+/\d+/\d+ default|\[\w+\] \d+ \d+-byte)'
     - '^ahci \S+: (?:version |AHCI |flags: |\d+/\d+ ports implemented|SSS flag set)'

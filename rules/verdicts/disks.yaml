@@ -80,8 +80,8 @@
   verdict: trouble
   diagnose: [kernel-log, disks]
   rules: [disk-seen-too-small]
-- kinds: [storage.device_without_room]
+- kinds: [storage.device_without_room, storage.nvme_asleep]
   verdict: trouble
   diagnose: [kernel-log, disks]
-- kinds: [filesystem.mounted, filesystem_clean, storage.copies_rejoined, storage.device_resized, storage.disk_attached, storage.disk_query, storage.mount_changed, storage.share_mounted, storage.thin_active, storage.thin_unmonitored]
+- kinds: [filesystem.mounted, filesystem_clean, storage.copies_rejoined, storage.device_resized, storage.disk_attached, storage.disk_link_up, storage.disk_query, storage.mount_changed, storage.share_mounted, storage.thin_active, storage.thin_unmonitored]
   verdict: harmless

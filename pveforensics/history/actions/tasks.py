@@ -15,7 +15,7 @@ from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.history.jobs.lock_refusals import may_have_been_locked_again
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import GuestRequest
-from pveforensics.history.storage.storages import guest_in_backup
+from pveforensics.history.storage.signs_of_use import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, refused_requests, web_requests
 from pveforensics.model import Evidence

@@ -9,7 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.operations.record import GuestRequest
-from pveforensics.history.storage.storages import guest_in_backup
+from pveforensics.history.storage.signs_of_use import guest_in_backup
 from pveforensics.index.by_node import for_every_node
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.sorted_times import SortedTimes

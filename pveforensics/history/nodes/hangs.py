@@ -10,7 +10,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import newest_of
-from pveforensics.history.storage.storages import guest_in_backup
+from pveforensics.history.storage.signs_of_use import guest_in_backup
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.storage_status import timed_out_paths, times_of_metrics

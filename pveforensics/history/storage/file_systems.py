@@ -9,7 +9,8 @@ from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.storage.damaged_data import is_damage_of_all_copies
-from pveforensics.history.storage.mount_history import FileSystemId, MountChange, mount_history
+from pveforensics.history.storage.mount_history import FileSystemId, MountChange, is_partition, mount_history
+from pveforensics.history.storage.named_storages import storages_with_path
 from pveforensics.history.storage.signs_of_use import SignOfUse, first_start
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.meanings import meaning_of
@@ -30,6 +31,7 @@ _EXT4_CORRUPTION = LazyPattern(
     r"EXT4-fs error .*(?:deleted inode referenced|bad entry in directory|checksum invalid|failed checksum"
     r"|bad header/extent|bad extra_isize|bad block bitmap checksum|bitmap and bg descriptor inconsistent)"
 )
+_BROKEN = LazyPattern(r"Input/output error|Read-only file system")
 _MOUNT_US = MINUTE
 """ext4 warns of recorded errors before it replays its journal, and logs the mount afterward."""
 
@@ -116,6 +118,9 @@ def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | No
         listed_owner = ""
     owner = "" if mount else identity.container or listed_owner
     ids = _names_of(users, ResourceKind.STORAGE) or _storages_below(view, node, identity.path, at)
+    if not ids and not mount and is_partition(device) and at is not None:
+        ids = _storages_with_io_errors(view, node, at)
+        mount = only_name({each.required_mount_point for each in setup.storages_on(node, at) if each.id in ids})
     return {
         "listed_as": listed_as,
         "mount": mount,
@@ -140,6 +145,15 @@ def _names_of(users: Sequence[Resource], kind: ResourceKind) -> list[str]:
 def _storages_below(view: TimelineIndex, node: str, mount: str, at: Instant | None) -> list[str]:
     directories = (storage for storage in setup_of(view).storages_on(node, at) if mount and storage.type == "dir")
     return [storage.id for storage in directories if f"{storage.options.get('path')}/".startswith(f"{mount}/")]
+
+
+def _storages_with_io_errors(view: TimelineIndex, node: str, since: Instant) -> list[str]:
+    """Return the directory storages whose next polls failed with the errors of a broken file system."""
+    errors = view.events_between(
+        node, since.us, since.us + MINUTE, "storage.unreachable", "storage.content_directory_failed"
+    )
+    paths = {error.fields.get("dir", "") for _, error in errors if _BROKEN.search(error.text)}
+    return sorted({name for path in paths for name in storages_with_path(view, node, path, since)})
 
 
 def _mounts_after(view: TimelineIndex, fault: Interval) -> list[MountChange]:

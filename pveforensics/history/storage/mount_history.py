@@ -177,6 +177,11 @@ class MountHistory:
         return only_name({path_of_mount(event) for _, event in of_systemd if event.fields["done"] == "Mounted"})
 
 
+def is_partition(device: str) -> bool:
+    """Return whether a device is a disk or a part of one, and so cannot be the volume of a guest."""
+    return not device.startswith(_VOLUME_DEVICES)
+
+
 def _time_us(change: MountChange) -> int:
     return change.at.us
 

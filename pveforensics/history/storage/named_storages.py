@@ -42,7 +42,14 @@ def _storages_on_mount(view: TimelineIndex, node: str, name: str, at: Instant | 
     if not name.startswith("/"):
         return []
     users = setup_of(view).users_of(Resource(ResourceKind.MOUNT, name, node), at).or_else(())
-    return [user.name for user in users if user.kind is ResourceKind.STORAGE]
+    on_mount = [user.name for user in users if user.kind is ResourceKind.STORAGE]
+    return on_mount or storages_with_path(view, node, name, at)
+
+
+def storages_with_path(view: TimelineIndex, node: str, path: str, at: Instant | None) -> list[str]:
+    """Return the directory storages that contain a path."""
+    storages = (storage for storage in setup_of(view).storages_on(node, at) if storage.type == "dir")
+    return [storage.id for storage in storages if f"{path}/".startswith(f"{storage.directory}/")]
 
 
 def thin_pool_reported_with(view: TimelineIndex, node: str, number: str, at: Instant | None) -> str:

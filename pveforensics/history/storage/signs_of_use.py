@@ -14,13 +14,15 @@ from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.model import Evidence, cite_sample
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, HOUR, Instant, Meaning
 
 _DRAINED_S = 120
 """A full thin pool queues writes for a minute, and the next sample can still count earlier ones."""
 _FEWEST_SAMPLES = 3
 _POOL_CHECK_S = 10
 """dmeventd reads the status of each thin pool at this interval."""
+_LONGEST_BACKUP_US = 12 * HOUR
+_BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 _POOL_ERRORS = ("storage.thin_full", "storage.thin_metadata_full", "storage.thin_damaged")
 
 
@@ -29,6 +31,17 @@ class SignOfUse(NamedTuple):
 
     at: Instant
     evidence: tuple[Evidence, ...]
+
+
+def guest_in_backup(view: TimelineIndex, node: str, at: Instant) -> str:
+    """Return the guest whose backup had started on the node and not yet ended, or the empty text."""
+    events = view.events_between(node, at.us - _LONGEST_BACKUP_US, at.us, *_BACKUP_EVENTS)
+    if not events:
+        return ""
+    started, event = events[-1]
+    if event.kind != "backup.guest_start" or view.starts_of_boots(node).any_between(started.us, at.us):
+        return ""
+    return f"{'vm' if event.fields['gtype'] == 'qemu' else 'ct'}:{event.fields['vmid']}"
 
 
 def first_start(view: TimelineIndex, node: str, guests: Collection[str], after: Instant) -> SignOfUse | None:

@@ -7,11 +7,13 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import only_name
 from pveforensics.common.journal_threads import LONGEST_THREAD_NAME, device_of_journal_thread
 from pveforensics.history.episodes import HUNG_TASK_CHECK_US
+from pveforensics.history.guests.unresponsive_guests import find_timed_out
 from pveforensics.history.storage.file_systems import describe_place
-from pveforensics.history.storage.mount_history import mount_history
+from pveforensics.history.storage.mount_history import is_partition, mount_history
 from pveforensics.history.storage.signs_of_use import SignOfUse, resumed_writes, starts_from_storage
 from pveforensics.history.storage.storage_signs import StorageSign
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import SECOND, Instant, Meaning
@@ -31,7 +33,22 @@ def with_stalled_storage(view: TimelineIndex, node: str, sign: StorageSign, at: 
     storage = only_name(file_system["ids"].split()) or _storage_of_volume(view, node, file_system, at)
     if not storage and not file_system["owner"] and _is_of_container(view, node, device, at):
         storage = _only_lvm_storage_of_containers(view, node, at)
-    return sign._replace(name=storage, by="id", how="stalled", devices=device) if storage else sign
+    if not storage and not file_system["place"] and is_partition(device) and at is not None:
+        storage = _only_mount_with_silent_vm(view, node, at)
+    sign = sign._replace(devices=device)
+    return sign._replace(name=storage, by="id", how="stalled") if storage else sign
+
+
+def _only_mount_with_silent_vm(view: TimelineIndex, node: str, at: Instant) -> str:
+    """Return the node's only storage on a disk of its own, if a VM on it did not answer pvestatd around that time."""
+    setup, store = setup_of(view), view.timeline.metric_store
+    directories = (storage for storage in setup.storages_on(node, at) if storage.type == "dir")
+    name = only_name({storage.id for storage in directories if storage.required_mount_point or storage.mounted_by_hand})
+    first, last = at.plus(-HUNG_TASK_CHECK_US / SECOND), next_check_for_hangs(at)
+    vmids = {guest.vmid for sid, guest in setup.guests_on([name], at).items() if sid.startswith("vm:")}
+    polls = (poll for vmid in vmids for poll in store.latest(MetricSubject("guest", vmid)) if first <= poll.at <= last)
+    lacks_counters = any(poll.is_running and store.bytes_read(poll) is None for poll in polls)
+    return name if lacks_counters or vmids & find_timed_out(view, node, first, last) else ""
 
 
 def _storage_of_volume(view: TimelineIndex, node: str, file_system: Mapping[str, str], at: Instant | None) -> str:

@@ -26,7 +26,7 @@ from pveforensics.rulepack.errors import what_error_means
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import HOUR, MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant
 
 _IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
 _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
@@ -34,6 +34,7 @@ _MANY_FAILED_WRITES = 5
 _SAMPLED_BEFORE_S = 120
 _LAST_WRITE_S = 20  # The first samples of an outage can still count writes from before it.
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
+_SAME_WORK_US = 15 * MINUTE
 
 
 def find_uses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
@@ -102,7 +103,7 @@ def _impact_of_outage(
     )
     if ids and setup.guest_ids:
         guests = _users(view, ids, outage)
-        off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
+        off = {sid: stop for sid in guests if (stop := _shutdown_during(shutdowns.get(sid, ()), outage))}
         exposed = _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
         yield _without_writers(view, exposed, ids, outage)
         yield {"stalled": " ".join(_stalled_guests(view, guests.values(), outage))}
@@ -146,8 +147,8 @@ def _server_that_was_stopped(
     setup, start = setup_of(view), outage.start
     addresses = {address for storage in storages for address in storage.servers}
     server = only_name({sid for address in addresses for sid in setup.guests_at(outage.node, address, start)})
-    stopped_us = _off_since(shutdowns.get(server, ()), outage) if server else 0
-    if start is None or start.us - stopped_us > SHUTDOWN_TIMEOUT_US or _server_that_was_off(view, storages, outage):
+    stop = _shutdown_during(shutdowns.get(server, ()), outage)
+    if stop is None or _lead_us(stop, outage) > SHUTDOWN_TIMEOUT_US or _server_that_was_off(view, storages, outage):
         return {}
     is_client = server in _users(view, [storage.id for storage in storages], outage)
     return {} if is_client else {"stopped_server": server}
@@ -351,15 +352,15 @@ def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecor
     return {"guests": " ".join(guest.sid for guest in here), "lying": name_guests(here, 9)}
 
 
-def _off_since(shutdowns: Iterable[Interval], outage: Interval) -> int:
-    """Return the start of a planned shutdown that was in effect when the outage began, or 0 if there was none."""
-    outage_start_us = outage.start.us if outage.start is not None else 0
-    starts_us = (
-        shutdown.start.us
-        for shutdown in shutdowns
-        if shutdown.start is not None and (shutdown.end is None or outage_start_us < shutdown.end.us)
-    )
-    return max((since for since in starts_us if since <= outage_start_us), default=0)
+def _shutdown_during(shutdowns: Iterable[Interval], outage: Interval) -> Interval | None:
+    """Return the planned shutdown that was in effect when the outage began."""
+    start_us = outage.start.us if outage.start is not None else 0
+    begun = (shutdown for shutdown in shutdowns if shutdown.start and shutdown.start.us <= start_us)
+    return next((shutdown for shutdown in begun if shutdown.end is None or start_us < shutdown.end.us), None)
+
+
+def _lead_us(shutdown: Interval, outage: Interval) -> int:
+    return outage.start.us - shutdown.start.us if outage.start and shutdown.start else FOREVER_US
 
 
 def _guests_on_storages(
@@ -367,32 +368,38 @@ def _guests_on_storages(
     users: Mapping[str, Guest],
     records: Mapping[str, GuestRecord],
     outage: Interval,
-    off: Mapping[str, int],
+    off: Mapping[str, Interval],
 ) -> dict[str, str]:
     """Return the fields that list the guests affected by a storage outage and say what the storage `holds`.
 
-    `users` are the guests with disks on the storage. `off` maps those that had been shut down before the outage to the
-    time of their shutdown. They are not affected, so they are removed from `guests`.
+    `users` are the guests with disks on the storage. `off` maps those that had been shut down before the outage to
+    their shutdown. They stay in `guests` only if they waited for the storage, and a failed start shows that it
+    should have been back.
 
     `holds` is `guests`, or `resting` if all users were shut down for maintenance. If the storage allows guest disks
     but has no known user, it is `nothing` with a complete copy of /etc/pve and `perhaps` without one.
     """
     fields = _guests_of_node(users, records, outage)
-    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off)
+    is_overdue = any(_has_failed_to_start(view, sid, outage) for sid in users)
+    waiting = {sid for sid, stop in off.items() if is_overdue and _is_only_for(stop, outage)}
+    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off or sid in waiting)
     if users:
         # An administrator shuts down the guests of a storage before doing maintenance on it.
-        is_maintenance = (
-            outage.start is not None
-            and off.keys() >= users.keys()
-            and outage.start.us - max(off.values()) <= _MAINTENANCE_US
-            and not any(_has_failed_to_start(view, sid, outage) for sid in users)
-        )
-        fields["holds"] = "resting" if is_maintenance else "guests"
+        is_prepared = any(_lead_us(stop, outage) <= _MAINTENANCE_US for stop in off.values())
+        is_maintenance = is_prepared and off.keys() >= users.keys()
+        fields["holds"] = "resting" if is_maintenance and not is_overdue else "guests"
     elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
         fields["holds"] = (
             "nothing" if setup_of(view).has_all_guests and not _were_disks_moved(view, outage) else "perhaps"
         )
     return fields
+
+
+def _is_only_for(shutdown: Interval, outage: Interval) -> bool:
+    """Return whether a guest was stopped just before an outage, and started just after its last error."""
+    last_us = int(outage.fields.get(LAPSED_AT) or open_span(outage.start, outage.end)[1])
+    is_prompt = shutdown.end is not None and 0 <= shutdown.end.us - last_us <= _SAME_WORK_US
+    return is_prompt and _lead_us(shutdown, outage) <= _SAME_WORK_US
 
 
 def _has_failed_to_start(view: TimelineIndex, guest: str, outage: Interval) -> bool:

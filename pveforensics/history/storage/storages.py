@@ -20,7 +20,7 @@ from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign, thin_pool_reported_with
 from pveforensics.history.storage.sampled_storages import read_full_storages
-from pveforensics.history.storage.signs_of_use import first_use_of_pool
+from pveforensics.history.storage.signs_of_use import first_use_of_pool, guest_in_backup
 from pveforensics.history.storage.silenced_polls import POLLER, without_false_silence
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
@@ -34,6 +34,7 @@ from pveforensics.history.storage.storage_signs import (
     read_storage_reports,
     read_storage_sign,
 )
+from pveforensics.history.storage.zfs_pools import end_suspension, with_export
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.command_outputs import is_unmounted, mount_table
 from pveforensics.index.evidence import distinct_lines
@@ -45,7 +46,7 @@ from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, j
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.sources.task_types import is_task_success
-from pveforensics.timebase import FOREVER_US, HOUR, LONGEST_DAILY_PAUSE, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, LONGEST_DAILY_PAUSE, MINUTE, SECOND, Instant, Meaning
 
 QUIET_US = 5 * MINUTE
 """pvestatd repeats its error every 10 s while a storage is offline, so a silence this long shows a recovery."""
@@ -63,8 +64,6 @@ _LONGEST_STALL_US = 30 * SECOND
 """A guest's disk can stall for this long without an error, which is the SCSI command timeout of Linux."""
 
 _POLL_S = 10
-_LONGEST_BACKUP_US = 12 * HOUR
-_BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 
 
 _PORTAL_ERRORS = ("offline", "iscsi", "tool")
@@ -285,6 +284,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _note_lapsed_shares(view, node, episodes)
     _note_measured_storages(view, node, episodes)
     troubles = [end_stall(view, trouble) for trouble in without_false_silence(view, episodes.close())]
+    troubles = [with_export(view, end_suspension(view, trouble)) for trouble in troubles]
     troubles = _resolve_multipath_sessions(view, node, troubles)
     return [_start_with_first_storage(view, each, troubles) for each in troubles]
 
@@ -324,9 +324,8 @@ def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Inst
 
 
 def _start_with_stated_silence(outage: Episode, event: Event) -> None:
-    """Move the start back if the kernel states for how long an SMB server or a journal has not responded."""
-    states_silence = event.kind == "storage.cifs_down" or outage.fields["how"] == "stalled"
-    seconds = event.fields.get("seconds", "") if states_silence else ""
+    """Move the start back if the kernel states for how long an SMB server or a thread has not responded."""
+    seconds = event.fields.get("seconds", "") if event.kind in ("storage.cifs_down", "hung_task") else ""
     if not seconds.isdecimal() or event.at is None or outage.start is None:
         return
     silent_since = event.at.plus(-int(seconds))
@@ -684,17 +683,6 @@ def _has_refused_start(view: TimelineIndex, outage: Interval, first_us: int, las
 def _guests_in_io_error(view: TimelineIndex, node: str) -> list[str]:
     """Return the VMs of a node that QEMU has paused after an I/O error."""
     return [pause.guest for pause in paused_guests(view).values() if (pause.node, pause.status) == (node, "io-error")]
-
-
-def guest_in_backup(view: TimelineIndex, node: str, at: Instant) -> str:
-    """Return the guest whose backup had started on the node and not yet ended, or the empty text."""
-    events = view.events_between(node, at.us - _LONGEST_BACKUP_US, at.us, *_BACKUP_EVENTS)
-    if not events:
-        return ""
-    started, event = events[-1]
-    if event.kind != "backup.guest_start" or view.starts_of_boots(node).any_between(started.us, at.us):
-        return ""
-    return f"{'vm' if event.fields['gtype'] == 'qemu' else 'ct'}:{event.fields['vmid']}"
 
 
 def _what_waited(event: Event) -> str:

@@ -1,14 +1,64 @@
-"""Finds whether anything needs the pool of a failed import unit."""
+"""Finds what happened to a ZFS pool that was missing or suspended, and whether anything needs it."""
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
+from pveforensics.history.guests.unresponsive_guests import find_timed_out
+from pveforensics.history.storage.named_storages import unmounted_path
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import ClosedBy, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _IMPORT_UNIT = "zfs-import@"
+_RETURNS = ("storage.disk_attached", "storage.disk_link_up", "storage.iscsi_up", "storage.paths_back")
+_STALLS = ("storage.disk_error", "storage.dataset_missing", "storage.poll_failed", "hung_task")
+_LONGEST_PAUSE_US = 5 * MINUTE
+"""The kernel and pvestatd repeat their messages about blocked I/O within this time."""
+
+
+def end_suspension(view: TimelineIndex, outage: Interval) -> Interval:
+    """End a suspension with its last sign if a disk came back. That resumes no pool, and `zpool clear` may log nothing."""
+    node, start, end_of_log = outage.node, outage.start, view.last_sign(outage.node)
+    if outage.fields["how"] != "suspended" or outage.end or start is None or end_of_log is None:
+        return outage
+    statuses = (status.fields for status in view.snapshots_of(node, "zpool_status", "zpool_list"))
+    is_listed = any((each.get("pool"), each.get("state")) == (outage.fields["pool"], "SUSPENDED") for each in statuses)
+    returns = view.events_between(node, start.us + 1, FOREVER_US, *_RETURNS)
+    stalls = [(at, stall.last or at) for at, stall in view.events_between(node, start.us, FOREVER_US, *_STALLS)]
+    recently = end_of_log.plus(-_LONGEST_PAUSE_US / SECOND)
+    is_stalled = any(last >= recently for _, last in stalls) or find_timed_out(view, node, recently, None)
+    if is_listed or is_stalled or not returns:
+        return outage
+    end, back = returns[0]
+    for first, last in stalls:
+        if first.us - end.us <= _LONGEST_PAUSE_US:
+            end = max(end, last)
+    fields = {**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE}
+    return replace(
+        outage, end=end.meant_as(Meaning.LAST_LINE), fields=fields, evidence=(*outage.evidence, *back.evidence)
+    )
+
+
+def with_export(view: TimelineIndex, outage: Interval) -> Interval:
+    """Add that a missing pool had just been `unmounted`, and the name under which its subvolumes then appeared."""
+    node, start, root = outage.node, outage.start, f"/{outage.fields['pool']}/"
+    if outage.fields["kind"] not in ("zfs", "zfspool") or outage.fields["how"] not in ("", "missing") or start is None:
+        return outage
+    since_us = max(start.us - MINUTE, view.booted_us(node, start))
+    events = view.events_between(node, since_us, outage.end.us + MINUTE if outage.end else FOREVER_US, "pool.unmounted")
+    unmounts = [(at, f"{unmounted_path(event)}/", event.evidence[0]) for at, event in events]
+    own = {path.removeprefix(root): line for at, path, line in unmounts if at <= start and path.startswith(root)}
+    if "" not in own:
+        return outage
+    fields, lines = {**outage.fields, "unmounted": "yes"}, [own[""]]
+    for at, path, line in unmounts:
+        pool, _, dataset = path[1:].partition("/")
+        if at > start and "subvol-" in dataset and dataset in own and not path.startswith(root):
+            fields["imported_as"], lines[1:] = pool, [line]
+    return replace(outage, fields=fields, evidence=(*outage.evidence[:1], *lines, *outage.evidence[1:]))
 
 
 def pool_of_unit(unit: str) -> str:

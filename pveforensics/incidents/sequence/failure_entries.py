@@ -194,7 +194,7 @@ def _end_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -> 
         at = at.meant_as(Meaning.DETECTED) if len(group) == 1 and len(first.nodes) > 1 else at
         lines = lines_of_end(index, at, group)
         return _entry(Edge.RECOVERY, at, group, lines, weight) if first.headline.recovered else None
-    if first.ending is Ending.INTERRUPTED or at.us - first.start.us < MINUTE:
+    if first.ending is Ending.INTERRUPTED or at.meaning.is_earliest or at.us - first.start.us < MINUTE:
         return None
     if any(is_logged_again(index, each) or recurs_until_end(index, each) for each in group):
         return None

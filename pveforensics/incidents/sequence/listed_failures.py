@@ -103,7 +103,8 @@ def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collectio
     if failure.class_ == "network_failure" and failure.headline.about == "guests":
         # Nothing else names these guests, or says why they stayed out.
         return not set(failure.guests).issubset(head.guests) or end_us(failure) > end_us(head)
-    if _is_separate_stop(failure, head):
+    has_same_obstacle = bool(failure.jobs and failure.error_kind) and failure.error_kind == head.error_kind
+    if has_same_obstacle or _is_separate_stop(failure, head):
         return True
     if head.class_ == "resource_exhaustion" and failure.id in effects and failure.rule in _LASTING_HARM_OF_FULL_DISK:
         return True

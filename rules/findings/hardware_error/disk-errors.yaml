@@ -8,6 +8,7 @@ headline:
   since: "has had I/O errors"
   now: "has I/O errors"
   reason: "disk {disk.fields.dev}[[ ({disk.fields.osds})]][[ on {elsewhere}]] had I/O errors"
+  lead: "[[A USB device had just disconnected from {usb.node}.]][[The kernel suspected a faulty power-saving mode of {sleep.fields.dev}.]]"
 course: fault
 intermittent: true
 criticality: high
@@ -23,6 +24,8 @@ merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", transport: "", phase: "", together: "", lost: ""}, on: same}
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, damaged, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
+  - {as: usb, event: hardware.usb_gone, on: same, between: [disk.start - 2s, disk.start], optional: true}
+  - {as: sleep, event: storage.nvme_asleep, where: {dev: "{disk.fields.dev}"}, on: same, between: [disk.start - 1m, disk.start + 1m], optional: true}
 guests: "{disk.fields.guests}"
 impact: {effect: unknown, text: "Stored on the disk that had errors"}
 diagnose:
@@ -57,6 +60,9 @@ fix:
   - text: "Copy the important data, then replace the disk, cable or slot, depending on the SMART counters"
     aim: prevent
     follows_check: true
+prevent:
+  - text: "Update the firmware of {sleep.fields.dev}, or disable its power saving with the kernel parameter `nvme_core.default_ps_max_latency_us=0`"
+    where: {sleep.fields.dev: {not: ""}}
 why: |
   A failing disk can slow down its entire pool. Without redundancy, its failure loses data.
 not_to_confuse:

@@ -12,6 +12,7 @@ headline:
   since: "has been blocked"
   now: "is blocked"
   recovered: "was working again"
+  lead: "[[A backup to storage {backup.fields.target}, which shares its space with the root file system by default, failed at that time.]]"
   consequence: "{trouble.fields.sign}."
   reason: "pmxcfs[[ on {elsewhere}]] was blocked"
 phrases:
@@ -49,6 +50,8 @@ find:
   - as: intact
     absence: {event: pmxcfs_db_error, where: {detail: {not: ""}}, on: same, between: [trouble.start - 5s, trouble.start + 5s]}
     coverage: best_effort
+  - {as: full, event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start, trouble.start + 5s], optional: true}
+  - {as: backup, state: task.failed, where: {how: backup, target: local}, on: same, between: [full.at - 1m, full.at + 1m], pick: first, optional: true}
 causes:
   - name: network
     cause: network

@@ -34,6 +34,7 @@ merge: 10m
 find:
   - {as: store, state: storage.offline, where: {kind: [iscsi, iscsidirect, multipath], phase: "", refused: ""}, on: same}
   - {as: kept, absence: {event: storage.lun_deleted, on: any, between: [store.start - 5m, store.start + 1m]}, coverage: best_effort}
+  - {as: timeout, event: storage.iscsi_lost, on: same, between: [store.start, store.start + 10m], optional: true}
 causes:
   - name: network
     cause: network
@@ -73,6 +74,9 @@ fix:
     aim: restore
     where: {brief: "no", guests: {not: ""}}
     urgency: off
+prevent:
+  - text: "Check the file systems inside the guests that were running on this storage. Their writes failed after the timeout, which can leave them read-only"
+    where: {timeout.fields.seconds: {not: ""}, guests: {not: ""}}
 why: |
   Guests hang or get I/O errors while their storage is unreachable. They can remount their file systems read-only and
   then need a reset.

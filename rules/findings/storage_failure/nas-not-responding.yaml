@@ -15,7 +15,7 @@ headline:
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was unreachable"
 phrases:
   store.fields.hung_backup:
-    "": "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+    "": "[[The backup of {backup.fields.backing_up} hangs on it and keeps the guest locked.]][[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
     ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
     interrupted: "The backup of {store.fields.backing_up} hung and kept the guest locked."
   store.fields.dated_by:
@@ -37,6 +37,7 @@ criticality_when:
   - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
   - {to: low, because: "the logged errors span no more than 30 s", when: {state: storage.offline, where: {brief: "yes", storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
   - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "a backup hangs on it and keeps its guest locked", when: {state: storage.offline, where: {hung_backup: ongoing, storage: "{store.fields.storage}"}, on: any, between: [store.start, store.start + 5m]}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.95
@@ -44,6 +45,7 @@ per: node
 merge: 10m
 find:
   - {as: store, state: storage.offline, where: {kind: [nfs, cifs, esxi, glusterfs], source: kernel, refused: ""}, on: same}
+  - {as: backup, state: storage.offline, where: {storage: "{store.fields.storage}", hung_backup: ongoing}, on: other, between: [store.start, store.start + 5m], optional: true}
 causes:
   - name: network
     cause: network

@@ -10,8 +10,13 @@ headline:
   now: "is missing"
   recovered: "became available again"
   nodes_after: on
+  because: "[[it had been imported as {store.fields.imported_as}]][[the {driver.fields.driver} driver could not initialize a disk controller]]"
+  inferred: true
+  lead: "[[{store.fields.unmounted}]]"
   consequence: "Guests with disks on it cannot start while it is not imported."
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was missing"
+phrases:
+  store.fields.unmounted: {"yes": "Its file systems had just been unmounted, as `zpool export` does."}
 impact: {effect: unknown, text: "Disk on the missing pool"}
 check: "Failed ZFS pool imports"
 component: zfs
@@ -22,6 +27,7 @@ per: node
 merge: 1h
 find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign, not_activated]}, phase: ""}, on: same}
+  - {as: driver, event: hardware.driver_refused, where: {driver: [mpt2sas, mpt3sas, megaraid_sas, smartpqi, hpsa, aacraid, ahci, nvme]}, on: same, between: [store.start - 3m, store.start], optional: true}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:

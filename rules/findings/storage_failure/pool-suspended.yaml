@@ -10,7 +10,7 @@ headline:
   now: "is {store.fields.how}"
   recovered: "resumed I/O"
   because: "[[{store.fields.unusable} became unusable]]"
-  consequence: "[[A USB device disconnected from {usb.node} at about that time.]]"
+  consequence: "[[A USB device disconnected from {usb.node} at about that time.]][[ The SATA link of {link.fields.port} went down at about that time.]][[ So did that of {other.fields.port}.]]"
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
 phrases:
   store.fields.how: {faulted: "faulted or unavailable"}
@@ -28,6 +28,8 @@ find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: [suspended, faulted]}, on: same}
   - {as: usb, event: hardware.usb_gone, on: same, between: [store.start - 1m, store.start + 10s], optional: true}
   - {as: sata, event: storage.disk_error, where: {port: {contains: ata}}, on: same, between: [store.start - 1m, store.start + 10s], optional: true}
+  - {as: link, event: storage.disk_error, where: {what: SATA link down}, on: same, between: [store.start - 1m, store.start + 10s], optional: true}
+  - {as: other, event: storage.disk_error, where: {what: SATA link down, port: {not: "{link.fields.port}"}}, on: same, between: [link.at, store.start + 10s], optional: true}
 causes:
   - name: disk
     cause: hardware

@@ -5,15 +5,17 @@ summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or b
 course: fault
 intermittent: {count: {above: 1}}
 headline:
-  says: "had stalled storage I/O[[ ({store.fields.storage})]]"
+  says: "had stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
   many: "had stalled storage I/O"
-  since: "has had stalled storage I/O[[ ({store.fields.storage})]] at least once"
-  since_many: "have had stalled storage I/O at least once"
-  now: "has no logged recovery from stalled storage I/O[[ ({store.fields.storage})]]"
+  since: "has had stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
+  since_many: "have had stalled storage I/O"
+  now: "has no logged recovery from stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
   now_many: "have no logged recovery from stalled storage I/O"
   reason: "storage I/O[[ on {elsewhere}]] stalled"
+  lead: "[[A backup of {store.fields.backing_up} was running.]][[ {task.fields.type} {task.fields.tid} had begun at {task.at}.]][[ {unit.fields.program} had been started through systemd-run at {unit.at}.]][[ A copy of {copy.fields.size} to {copy.fields.path} had begun at {copy.at}.]]"
 impact: {effect: unknown, text: "Disk on the stalled storage"}
 phrases:
+  task.fields.type: {qmrestore: A restore of VM, vzrestore: A restore of CT, qmclone: A clone of VM, vzclone: A clone of CT, qmmove: A disk move of VM, move_volume: A volume move of CT}
   store.fields.storage: {zfs: "ZFS storage"}
 check: "Stalled storage I/O"
 criticality: medium
@@ -23,6 +25,9 @@ per: node
 merge: 10m
 find:
   - {as: store, state: storage.slow, where: {source: [kernel, zed], how: {not: disk}}, on: same}
+  - {as: copy, event: storage.bulk_copy, on: same, between: [store.start - 30m, store.start], pick: last, optional: true}
+  - {as: unit, event: transient.started, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
+  - {as: task, event: task.start, where: {type: [qmrestore, vzrestore, qmclone, vzclone, qmmove, move_volume]}, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
 causes:
   - name: storage
     cause: storage_stall

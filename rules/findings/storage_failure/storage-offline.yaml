@@ -11,6 +11,7 @@ headline:
   recovered: "was available again"
   nodes_after: "{store.fields.lost_by}"
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server likely runs in {store.fields.backed_up_server}, which was being backed up]][[the storage server, {store.fields.stopped_server}, was shut down]][[{store.fields.ended_with_edit}]]"
+  lead: "[[systemd could not mount {mount.fields.desc}, because the device {device.fields.disk} did not appear.]]"
   consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was {store.fields.lacks}"
 phrases:
@@ -33,6 +34,7 @@ severity_reason: "guests, backups and other tasks cannot use an offline storage"
 criticality_when:
   - {to: info, because: "all guests on it had been shut down beforehand, as for storage maintenance", when: {state: storage.offline, where: {holds: resting, storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start]}}
   - {to: high, because: "the storage is used or configured for guest disks", when: {state: storage.offline, where: {holds: guests, storage: "{store.fields.storage}"}, on: same}}
+  - {to: high, because: "a backup hangs on it and keeps its guest locked", when: {state: storage.offline, where: {hung_backup: ongoing, storage: "{store.fields.storage}"}, on: any, between: [store.start, store.start + 5m]}}
   - {to: low, because: "no known guest has a disk on it", when: {state: storage.offline, where: {holds: nothing, storage: "{store.fields.storage}"}, on: same}}
   - {to: low, because: "it holds neither guest disks nor backups", when: {state: storage.offline, where: {holds: images, storage: "{store.fields.storage}"}, on: same}}
 confidence: 0.9
@@ -43,6 +45,9 @@ find:
     any:
       - {state: storage.offline, where: {kind: {not: [zfs, zfspool, iscsi, iscsidirect, multipath, lvmthin, ceph, rbd, cephfs, pbs, raid]}, source: [daemon, dump], phase: "", refused: ""}, on: same}
       - {state: storage.offline, where: {kind: [zfs, zfspool], how: not_activated, phase: ""}, on: same}
+  - {as: directory, event: storage.not_mounted, where: {storage: "{store.fields.storage}"}, on: same, between: [store.start, store.start + 1m], optional: true}
+  - {as: mount, event: service.dependency_failed, where: {desc: "{directory.fields.dir}"}, on: same, between: [store.start - 3m, store.start + 3m], optional: true}
+  - {as: device, event: service.timeout, where: {disk: {not: ""}}, on: same, between: [mount.at - 1s, mount.at], pick: last, optional: true}
 causes:
   - name: network
     cause: network

@@ -1,0 +1,168 @@
+"""Which storage failed, where that came from, whom it blocked, and whether it is over."""
+
+import pytest
+from support.bundles.repair_logs import START
+from support.bundles.task_logs import CONTAINER_FILE, TaskLog, downtimes_of
+from support.checks.case_facts import fields_of, found_status, headline_rules, leading_impact
+
+STORAGE_FILE = "alpha/etc/pve/storage.cfg"
+POOL = "zfspool: tank\n\tpool tank\n\tcontent images,rootdir\n"
+DIRECTORY = "dir: {0}\n\tpath /mnt/{0}\n\tcontent images\n\tis_mountpoint yes\n\n"
+NO_POOL = "could not activate storage 'tank', zfs error: cannot import 'tank': no such pool available"
+SUBVOLUME = "systemd[1]: {}-subvol\\x2d{}\\x2ddisk\\x2d0.mount: Deactivated successfully."
+QMP_TIMEOUT = "pvestatd[900]: VM 100 qmp command failed - VM 100 qmp command 'query-blockstats' failed - got timeout"
+
+
+def node_with(storages, name):
+    log = TaskLog()
+    log.guest += f"scsi0: {name}:vm-100-disk-0,size=8G\n"
+    log.others[STORAGE_FILE] = storages
+    log.run(20, 22, "qmstart", 100)
+    for second in range(60, 3000, 240):
+        log.say(second, "CRON[2201]: (root) CMD (true)")
+    log.say(30, "kernel: vmbr0: port 2(tap100i0) entered forwarding state")
+    return log
+
+
+def findings_of(case, rule):
+    return [finding for finding in case.findings if finding.rule == rule]
+
+
+def suspended_pool():
+    log = node_with(POOL, "tank")
+    log.say(600, "kernel: ata5: SATA link down (SStatus 0 SControl 300)")
+    log.say(600, "kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.")
+    return log
+
+
+def hang(log, second, thread="txg_sync"):
+    log.say(second, f"kernel: INFO: task {thread}:871 blocked for more than 122 seconds.")
+
+
+@pytest.mark.parametrize(("hangs", "last_sign"), [((), 800), ((730, 853, 976), 976), ((730, 2000), 800)])
+def test_the_return_of_a_disk_leaves_a_suspended_pool_unconfirmed_with_its_repair(hangs, last_sign):
+    log = suspended_pool()
+    log.say(800, "kernel: ata5: SATA link up 6.0 Gbps (SStatus 133 SControl 300)")
+    for second in hangs:
+        hang(log, second)
+    case = log.analyze()
+    [suspension] = findings_of(case, "pool-suspended")
+    assert (suspension.end.seconds_since(START), suspension.id in case.at_end.ongoing) == (last_sign, False)
+    [incident] = [each for each in case.summary.incidents if each.kind == "pool-suspended"]
+    assert incident.status == "unknown"
+    [repair] = case.repairs
+    assert [step.role for step in repair.steps] == ["check", "check", "change", "verify"]
+    assert any("reboot" in remedy.text for remedy in suspension.remedies if remedy.step == "hold")
+
+
+@pytest.mark.parametrize("sign", ["no disk returns", "tasks still hang", "zpool status"])
+def test_a_pool_stays_suspended_while_something_shows_it(sign):
+    log = suspended_pool()
+    if sign != "no disk returns":
+        log.say(800, "kernel: sd 4:0:0:0: [sdd] Attached SCSI disk")
+    if sign == "tasks still hang":
+        hang(log, 2900)
+    if sign == "zpool status":
+        log.others["alpha/zpool-status.txt"] = (
+            "  pool: tank\n state: SUSPENDED\nconfig:\n\n\tNAME STATE\n\ttank UNAVAIL\n"
+        )
+    assert log.analyze().summary.status == "ongoing"
+
+
+def maintenance(*, is_start_tried, container_back=1020):
+    log = node_with(POOL, "tank")
+    log.others[CONTAINER_FILE] += "rootfs: tank:subvol-200-disk-0,size=8G\n"
+    log.run(25, 27, "vzstart", 200)
+    log.run(600, 602, "qmshutdown", 100)
+    log.run(605, 607, "vzshutdown", 200)
+    log.say(620, SUBVOLUME.format("tank", 200))
+    log.say(620, "systemd[1]: tank.mount: Deactivated successfully.")
+    for second in range(630, 1000, 10):
+        log.say(second, f"pvestatd[900]: {NO_POOL}")
+    if is_start_tried:
+        log.run(700, 701, "qmstart", 100, NO_POOL)
+    log.run(1010, 1012, "qmstart", 100)
+    log.run(container_back, container_back + 2, "vzstart", 200)
+    return log
+
+
+def unplanned_guests(case):
+    return {row.subject for row in case.downtimes if not row.planned}
+
+
+@pytest.mark.parametrize(
+    ("is_start_tried", "container_back", "waiting"),
+    [(True, 1020, {"vm:100", "ct:200"}), (True, 2800, {"vm:100"}), (False, 1020, set())],
+    ids=["started with the storage", "started much later", "maintenance as planned"],
+)
+def test_a_stopped_guest_waits_for_its_storage_once_a_start_has_failed(is_start_tried, container_back, waiting):
+    case = maintenance(is_start_tried=is_start_tried, container_back=container_back).analyze()
+    assert unplanned_guests(case) == waiting
+
+
+@pytest.mark.parametrize(("pool", "vmid", "name"), [("tank\\x2dssd", 200, "tank-ssd"), ("other", 201, None)])
+def test_only_its_own_subvolume_shows_the_new_name_of_a_pool(pool, vmid, name):
+    log = maintenance(is_start_tried=True)
+    log.say(995, SUBVOLUME.format(pool, vmid))
+    [outage] = fields_of(log.analyze(), "offline")
+    assert (outage["unmounted"], outage.get("imported_as")) == ("yes", name)
+
+
+@pytest.mark.parametrize(
+    ("mounts", "is_vm_silent", "storage"),
+    [(["ssd"], True, "ssd"), (["ssd"], False, ""), (["ssd", "usb"], True, "")],
+    ids=["its VM is silent", "its VM answers", "another disk can be meant"],
+)
+def test_a_blocked_journal_dates_a_stall_and_names_a_storage_only_with_a_second_sign(mounts, is_vm_silent, storage):
+    log = node_with("".join(map(DIRECTORY.format, mounts)), "ssd")
+    hang(log, 2950, "jbd2/sdb1-8")
+    if is_vm_silent:
+        log.say(2900, QMP_TIMEOUT)
+    case = log.analyze()
+    [stall] = findings_of(case, "slow-storage")
+    assert stall.start.seconds_since(START) == 2950 - 122
+    assert [(fields["ids"], fields["devices"]) for fields in fields_of(case, "slow")] == [(storage, "sdb1")]
+    assert set(leading_impact(case)) == ({"vm:100"} if storage else set())
+
+
+@pytest.mark.parametrize(("second", "storages"), [(608, ("ssd",)), (2000, ())])
+def test_the_next_poll_shows_which_storage_a_broken_file_system_holds(second, storages):
+    log = node_with(DIRECTORY.format("ssd"), "ssd")
+    log.say(600, "kernel: EXT4-fs (sdb1): Remounting filesystem read-only")
+    error = "mkdir /mnt/ssd/images: Input/output error at /usr/share/perl5/PVE/Storage/Plugin.pm line 1919."
+    log.say(second, f"pvestatd[900]: {error}")
+    [damage] = findings_of(log.analyze(), "filesystem-damaged")
+    assert damage.storages == storages
+
+
+@pytest.mark.parametrize("is_same_disk", [False, True])
+def test_a_swapped_disk_ends_the_warnings_of_smartd_unless_they_go_on(is_same_disk):
+    log = node_with(POOL, "tank")
+    for second in range(100, 2900 if is_same_disk else 500, 60):
+        log.say(second, "smartd[778]: Device: /dev/sdc [SAT], 16 Currently unreadable (pending) sectors")
+    log.say(
+        510,
+        "kernel: sd 2:0:0:0: [sdc] Synchronize Cache(10) failed: Result: hostbyte=DID_BAD_TARGET driverbyte=DRIVER_OK",
+    )
+    log.say(515, "kernel: sd 2:0:0:0: [sdc] Attached SCSI disk")
+    case = log.analyze()
+    [warning] = findings_of(case, "disk-unhealthy")
+    assert (warning.id in case.at_end.ongoing) is is_same_disk
+
+
+def test_a_share_without_disks_is_not_blamed_for_a_stop_at_that_time():
+    log = node_with(f"{POOL}\ncifs: archive\n\tserver 192.0.2.9\n\tshare backups\n\tcontent backup\n", "tank")
+    log.run(600, 602, "qmshutdown", 100)
+    for second in range(700, 820, 10):
+        log.say(second, "pvestatd[900]: storage 'archive' is not online")
+    log.run(900, 902, "qmstart", 100)
+    case = log.analyze()
+    assert ([is_planned for *_, is_planned in downtimes_of(case)], case.repairs) == ([True], ())
+
+
+def test_a_vm_that_is_woken_twice_a_day_had_no_outage():
+    log = node_with(POOL, "tank")
+    for second in (300, 2700, 2701):
+        log.run(second, second + 1, "qmresume", 100)
+    case = log.analyze()
+    assert (found_status(case), headline_rules(case), case.repairs) == ("no_failure", set(), ())
