@@ -3,10 +3,10 @@ rules: pool-suspended
 when: store.fields.how=suspended
 answers: slow-storage
 stage: storage
-subject: "{store.fields.pool} on {node}"
-goal: Reconnect the devices of ZFS pool {store.fields.pool} on {node}, and resume the pool.
+subject: "{store.fields.pool}[[ on {node}]]"
+goal: Reconnect the devices of ZFS pool {store.fields.pool}[[ on {node}]], and resume the pool.
 goal_when:
-  - text: Check whether ZFS pool {store.fields.pool} on {node} is still suspended, and resume it if so.
+  - text: Check whether ZFS pool {store.fields.pool}[[ on {node}]] is still suspended, and resume it if so.
     when: is_unconfirmed
 tested: {extent: none, limits: "No pool has been suspended in the lab."}
 steps:

@@ -5,11 +5,11 @@ summary: "I/O requests to {store.fields.storage}[[ on {node}]] were delayed or b
 course: fault
 intermittent: {count: {above: 1}}
 headline:
-  says: "had stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
+  says: "had stalled storage I/O ({store.fields.storage}[[, on {disk.fields.devices}]])"
   many: "had stalled storage I/O"
-  since: "has had stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
+  since: "has had stalled storage I/O ({store.fields.storage}[[, on {disk.fields.devices}]])"
   since_many: "have had stalled storage I/O"
-  now: "has no logged recovery from stalled storage I/O ({store.fields.storage}[[, on {store.fields.devices}]])"
+  now: "has no logged recovery from stalled storage I/O ({store.fields.storage}[[, on {disk.fields.devices}]])"
   now_many: "have no logged recovery from stalled storage I/O"
   reason: "storage I/O[[ on {elsewhere}]] stalled"
   lead: "[[A backup of {store.fields.backing_up} was running.]][[ {task.fields.type} {task.fields.tid} had begun at {task.at}.]][[ {unit.fields.program} had been started through systemd-run at {unit.at}.]][[ A copy of {copy.fields.size} to {copy.fields.path} had begun at {copy.at}.]]"
@@ -25,6 +25,7 @@ per: node
 merge: 10m
 find:
   - {as: store, state: storage.slow, where: {source: [kernel, zed], how: {not: disk}}, on: same}
+  - {as: disk, state: storage.slow, where: {storage: "{store.fields.storage}", devices: {contains: [sd, nvme, vd, md]}}, on: same, between: [store.start, store.start], optional: true}
   - {as: copy, event: storage.bulk_copy, on: same, between: [store.start - 30m, store.start], pick: last, optional: true}
   - {as: unit, event: transient.started, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
   - {as: task, event: task.start, where: {type: [qmrestore, vzrestore, qmclone, vzclone, qmmove, move_volume]}, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
