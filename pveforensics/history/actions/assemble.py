@@ -41,7 +41,6 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     collected.find_published_keys,
     collected.find_storage_commands,
     web.find_web_requests,
-    collected.find_monitor_resumes,
     collected.find_updates_without_journal,
 )
 """Each source yields what it sees, even if another one shows the same action."""

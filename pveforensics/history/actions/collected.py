@@ -15,9 +15,7 @@ from pveforensics.history.actions.resources import CONFIGURATION, METADATA, gues
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.guests.guest_ids import name_guest
-from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
-from pveforensics.history.storage.resumed_writers import find_resume_by_monitor
 from pveforensics.index.cluster_log import updates_without_journal
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import DatedRow, dated_rows, row_time
@@ -242,16 +240,6 @@ def _storage_actions(
         return
     resource = guest_resource(name_guest(view, vmids[0])) if vmids else resource_on(node, kind, name)
     yield replace(action, resource=resource, is_routine=program.startswith("zfs snap"))
-
-
-def find_monitor_resumes(view: TimelineIndex) -> Iterator[Action]:
-    """Yield the monitor commands that likely ended a pause."""
-    resumes = (task for task in guest_requests(view) if task.type == "qmresume" and task.has_succeeded)
-    for resume in resumes:
-        if command := find_resume_by_monitor(view, resume):
-            guest = guest_resource(resume.guest)
-            action = Action(command.at, resume.node, Verb.RESUME, guest, ActionTrace.REQUEST, command.evidence)
-            yield replace(action, actor=command.user, detail="with a monitor command (likely)", is_inferred=True)
 
 
 def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:

@@ -2,12 +2,9 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.sampled_storages import Exhaustion, find_exhaustion
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.web_requests import WebRequest, web_requests
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Instant
@@ -15,8 +12,6 @@ from pveforensics.timebase import Instant
 PAUSE_TASKS = ("qmpause", "qmresume", "qmstart")
 REPAIR_S = 1800
 """The steps of one repair follow each other within this time."""
-_MOST_MONITOR_COMMANDS = 5
-"""More of them in that time come from a tool that polls the monitor."""
 
 
 def storages_of_resumed(view: TimelineIndex, resume: GuestRequest) -> set[str]:
@@ -44,22 +39,3 @@ def exhausted_storages(
         subject = MetricSubject("storage", storage, resume.node)
         if full := find_exhaustion(view.timeline.metric_store, subject, since, until):
             yield storage, full
-
-
-def find_resume_by_monitor(view: TimelineIndex, resume: GuestRequest) -> WebRequest | None:
-    """Return the monitor command that likely did what a resume task could not, because the storage was still full.
-
-    The command itself is not logged. It counts only if it followed the last sample of the full storage.
-    """
-    if resume.guest in paused_guests(view):
-        return None
-    limit = resume.at.plus(REPAIR_S)
-    later = requests_between(view, resume.guest, resume.at.us + 1, limit.us)
-    until = next((task.at for task in later if task.type in PAUSE_TASKS), limit)
-    path = f"/qemu/{resume.guest.partition(':')[2]}/monitor"
-    commands = [sent for sent in web_requests(view) if sent.path.endswith(path) and resume.at < sent.at < until]
-    if not 0 < len(commands) <= _MOST_MONITOR_COMMANDS:
-        return None
-    for _, full in exhausted_storages(view, resume, resume.at, until):
-        return next((command for command in commands if command.at > full.last.at), None)
-    return None

@@ -17,7 +17,6 @@ from pveforensics.history.storage.resumed_writers import (
     PAUSE_TASKS,
     REPAIR_S,
     exhausted_storages,
-    find_resume_by_monitor,
     storages_maybe_full,
     storages_of_resumed,
 )
@@ -220,11 +219,7 @@ def _on_full_storage(
             lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
             yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)
         yield pause
-        if command := find_resume_by_monitor(view, resume):
-            cited = (*resume.evidence, *command.evidence)
-            yield Observation(pause.capability, command.at, None, cited, node=resume.node, actor=command.user)
-        else:
-            yield from _end_of_pause(view, resume, following, is_still_full=full.persists)
+        yield from _end_of_pause(view, resume, following, is_still_full=full.persists)
         return
 
 

@@ -65,27 +65,6 @@ def screen_of(case):
     return " ".join(terminal_answer(make_document(case), width=100).split())
 
 
-def test_a_monitor_command_ends_the_pause_that_a_resume_on_the_full_storage_did_not(tmp_path):
-    files = usage(500) | requests((400, "POST", "qemu/100/monitor"), (555, "POST", "qemu/100/monitor"))
-    case = analyzed(tmp_path, task(305, "qmresume"), files)
-    assert [(row.effect, row.duration_s) for row in case.downtimes] == [("paused", 555)]
-    (incident,) = case.summary.incidents
-    assert [(step.actor, step.result) for step in incident.response if step.actor] == [
-        ("root@pam", "unknown"),
-        ("ops@pve", "ended"),
-    ]
-    assert "ssd" in incident.cause.brief
-    assert ("storage:ssd@oak", incident.incident) in [(row.subject, row.incident) for row in case.outages]
-    assert incident.leads == ()
-
-
-@pytest.mark.parametrize(("full_until", "commands"), [(300, [555]), (500, range(310, 900, 60))])
-def test_a_monitor_command_after_a_resume_that_worked_or_from_a_tool_prolongs_no_pause(tmp_path, full_until, commands):
-    files = usage(full_until) | requests(*((second, "POST", "qemu/100/monitor") for second in commands))
-    case = analyzed(tmp_path, task(305, "qmresume"), files)
-    assert [(row.effect, row.duration_s) for row in case.downtimes] == [("paused", 305)]
-
-
 STOP_AND_START = [*task(300, "qmstop", user="ci@pve"), *task(600, "qmstart", user="ops@pve")]
 OUTAGE = [*task(-500, "qmshutdown"), *task(-495, "qmstart", "bridge 'vmbr7' does not exist"), *task(-300, "qmstart")]
 
