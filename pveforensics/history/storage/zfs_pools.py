@@ -50,15 +50,16 @@ def with_export(view: TimelineIndex, outage: Interval) -> Interval:
     since_us = max(start.us - MINUTE, view.booted_us(node, start))
     events = view.events_between(node, since_us, outage.end.us + MINUTE if outage.end else FOREVER_US, "pool.unmounted")
     unmounts = [(at, f"{unmounted_path(event)}/", event.evidence[0]) for at, event in events]
-    own = {path.removeprefix(root): line for at, path, line in unmounts if at <= start and path.startswith(root)}
+    own = {path.removeprefix(root) for at, path, _ in unmounts if at <= start and path.startswith(root)}
     if "" not in own:
         return outage
-    fields, lines = {**outage.fields, "unmounted": "yes"}, [own[""]]
+    fields = {**outage.fields, "unmounted": "yes"}
     for at, path, line in unmounts:
         pool, _, dataset = path[1:].partition("/")
         if at > start and "subvol-" in dataset and dataset in own and not path.startswith(root):
-            fields["imported_as"], lines[1:] = pool, [line]
-    return replace(outage, fields=fields, evidence=(*outage.evidence[:1], *lines, *outage.evidence[1:]))
+            lines = (*outage.evidence[:1], line, *outage.evidence[1:])
+            return replace(outage, fields={**fields, "imported_as": pool}, evidence=lines)
+    return replace(outage, fields=fields)
 
 
 def pool_of_unit(unit: str) -> str:

@@ -236,8 +236,8 @@ def _mounts_of_share(view: TimelineIndex, storage: Capability, boot: Instant) ->
 
 
 def _starts_from(view: TimelineIndex, storage: Capability, outages: Sequence[Interval]) -> Iterator[Observation]:
-    """Yield the next start of each guest on a share whose errors have stopped. Like output, a late one dates nothing."""
-    faults = (outage for outage in outages if outage.fields["kind"] in _MOUNTED_BY_PROXMOX)
+    """Yield the next start of each guest on a share or pool whose errors have stopped. A late one dates nothing."""
+    faults = (outage for outage in outages if outage.fields["kind"] in (*_MOUNTED_BY_PROXMOX, "zfspool"))
     ends = [Instant(int(each.fields[LAPSED_AT])) if LAPSED_AT in each.fields else each.end for each in faults]
     last_errors = SortedTimes.build(filter(None, ends))
     for last_error in filter(None, ends):

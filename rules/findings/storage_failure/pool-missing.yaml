@@ -27,6 +27,7 @@ per: node
 merge: 1h
 find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign, not_activated]}, phase: ""}, on: same}
+  - {as: export, event: pool.unmounted, where: {path: "{store.fields.pool}"}, on: same, between: [store.start - 1m, store.start], optional: true}
   - {as: driver, event: hardware.driver_refused, where: {driver: [mpt2sas, mpt3sas, megaraid_sas, smartpqi, hpsa, aacraid, ahci, nvme]}, on: same, between: [store.start - 3m, store.start], optional: true}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"

@@ -42,12 +42,6 @@ def requests(*calls):
     return {"oak/commands/web-changes.txt": output("query web_changes", "".join(rows), at=clock(900))}
 
 
-def usage(full_until):
-    used = ((START.us // SECOND + at, 1000 if 0 < at < full_until else 600) for at in range(-100, 900, 10))
-    samples = "".join(f"update /var/lib/rrdcached/db/pve2-storage/oak/ssd {at}:1000:{size}\n" for at, size in used)
-    return {"oak/var/lib/rrdcached/journal/rrd.journal.1777000000.0": samples}
-
-
 def analyzed(folder, lines, files=()):
     logged = (f"{clock(second)} {text}" for second, text in (*task(-900, "qmstart"), *lines))
     listing = "      VMID NAME  STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web   running    512   8.00 0\n"
