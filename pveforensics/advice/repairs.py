@@ -72,11 +72,7 @@ class RepairPlanner:
         if not self._procedures or not case.findings:
             return case
         context = StateContext(index, incidents, self._view)
-        steps = without_reading_of_known_logs(list(context.gate.admit_steps(case.steps, index.findings)), context)
-        case = replace(case, steps=without_search_for_known_causes(steps, context))
-        case = set_aside_done_prevention(case, context)
-        for guard in (BackupHazards(context).guard, ReadHazards(context).guard, partial(guard_restart, context)):
-            case = revise_remedies(case, guard)
+        case = _fit_remedies(case, context)
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
@@ -109,8 +105,8 @@ class RepairPlanner:
         plan.add_starts([need for need in starts if self._is_wanted(need, case.guest_story)])
         alternatives: Sequence[tuple[Need, Need]] = attempt(notes, (), find_alternative, context, needs, loss=_LOSS)
         repairs = tuple(_fitting_the_hosts([*plan.finish(), *plan.write_alternatives(alternatives)], case))
-        case = revise_remedies(case, lambda remedy, _: None if is_forbidden(remedy, by_repairs) else remedy)
-        return _with_repairs(replace(case, notes=tuple(notes)), require_access(repairs, case.at_end))
+        case = replace(_without_forbidden(case, by_repairs), notes=tuple(notes))
+        return _with_repairs(case, require_access(repairs, case.at_end))
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:
@@ -344,3 +340,17 @@ def _fitting_the_hosts(repairs: Sequence[Repair], case: Case) -> Iterator[Repair
         foreign = (step for step in repair.steps if step.node in servers)
         if not any(needs_proxmox_ve(f"{step.text} {step.command or ''}") for step in foreign):
             yield repair
+
+
+def _fit_remedies(case: Case, context: StateContext) -> Case:
+    """Return the case without the steps that are needless by now, and with a caution in each risky remedy."""
+    steps = without_reading_of_known_logs(list(context.gate.admit_steps(case.steps, context.index.findings)), context)
+    case = replace(case, steps=without_search_for_known_causes(steps, context))
+    case = set_aside_done_prevention(case, context)
+    for guard in (BackupHazards(context).guard, ReadHazards(context).guard, partial(guard_restart, context)):
+        case = revise_remedies(case, guard)
+    return case
+
+
+def _without_forbidden(case: Case, prohibitions: Prohibitions) -> Case:
+    return revise_remedies(case, lambda remedy, _: None if is_forbidden(remedy, prohibitions) else remedy)
