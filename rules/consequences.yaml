@@ -1671,7 +1671,7 @@
 - causes: stuck_lock
   effects: task_failure
   cause_rules: [lock-without, guest-locked]
-  effect_rules: [guest-start, container-start, guest-action, migration-failed]
+  effect_rules: [guest-start, container-start, guest-action, migration-failed, backup-task-failed]
   shared: guest
   within: 5s
   logged_late: 5s
@@ -1721,7 +1721,7 @@
 - causes: stuck_lock
   effects: [task_failure, stuck_lock]
   cause_rules: lock-held
-  effect_rules: [task-failed, guest-start, container-start, guest-action, guest-locked, lock-file]
+  effect_rules: [task-failed, guest-start, container-start, guest-action, migration-failed, backup-task-failed, guest-locked, lock-file]
   shared: guest
   within: 5s
   logged_late: 15s
@@ -1736,6 +1736,15 @@
   after_recovery: 30d
   logged_late: 1d
   because: an aborted task can leave its lock on the guest
+
+- causes: service_failure
+  effects: stuck_lock
+  cause_rules: guest-not-answering
+  effect_rules: [lock-held, lock-without]
+  shared: line
+  within: 30d
+  after_recovery: 30d
+  because: a task that times out on QEMU can leave its lock on the guest
 
 - causes: network_failure
   effects: [task_failure, network_failure]

@@ -466,9 +466,9 @@ states:
     shown: {seen_by: any}
 
   lock:
-    set: {fields: guest vmid lock action held reason why task task_node status error cleared_by written ha tool, shown_by: guest_config}
-    held: {fields: guest why task type upid user began error refused period storage closed_by released_by stopped_at}
-    met: {fields: guest vmid lock held count closed_by}
+    set: {fields: guest vmid lock action held reason why task task_node status error cleared_by written ha tool origin refused has_refused began taken_at, shown_by: guest_config}
+    held: {fields: guest why task type upid user began error refused period storage closed_by released_by stopped_at lock origin taken_at}
+    met: {fields: guest vmid lock held count closed_by origin refused began taken_at}
 
   volume:
     diverged: {fields: guest disk volume source target rule ha jobid present why last age recorded source_last snapshot newer_disk newer written next_run later_sync former_home, shown_by: zfs_list}

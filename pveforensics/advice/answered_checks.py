@@ -15,8 +15,6 @@ from pveforensics.model.votes import VoteReason
 
 _READ_TASK_LOG = "pvenode task log "
 _TASK_RESULT = "TASK ERROR: "
-_FIND_LOCK_HOLDER = ("lslocks ", "fuser -v /var/lock/", "fuser -v /run/lock/")
-_NAMES_LOCK_HOLDER = "lock-held-by-task"
 _TIME_LIMIT = LazyPattern(r"^timeout -k \d+ \d+ ")
 _READ_PAST_JOURNAL = LazyPattern(r"journalctl [^;>|]*(?:--since|--until|-b) [^;>]*")
 
@@ -26,13 +24,10 @@ def without_answered_checks(case: Case) -> tuple[AdvisedStep, ...]:
     logs = (source for source in case.sources if source.kind == "task_log" and source.lines == 1)
     quoted_logs = {_READ_TASK_LOG + log.path.rpartition("/")[2] for log in logs}
     by_id = {finding.id: finding for finding in case.findings}
-    with_holder = _find_with_named_holder(case)
     guarded = {key for step in case.steps if step.remedy.follows_check for key in step.findings}
 
     def is_answered(step: AdvisedStep) -> bool:
         command = _TIME_LIMIT.sub("", step.remedy.command.replace("'", ""))
-        if command.startswith(_FIND_LOCK_HOLDER):
-            return with_holder.issuperset(step.findings)
         if command in quoted_logs:
             return True
         finding = by_id.get(step.main_finding)
@@ -43,14 +38,6 @@ def without_answered_checks(case: Case) -> tuple[AdvisedStep, ...]:
         return step.purpose == Purpose.DIAGNOSE and _quotes_output(finding, command, step.remedy.node)
 
     return tuple(step for step in case.steps if step.repair or not is_answered(step))
-
-
-def _find_with_named_holder(case: Case) -> set[str]:
-    """Return the findings about a guest whose incident names the task that held its lock."""
-    incident_of = {key: incident.id for incident in case.incidents for key in incident.findings}
-    holders = (finding for finding in case.findings if finding.rule == _NAMES_LOCK_HOLDER)
-    locked_guests = {(incident_of.get(holder.id), holder.guests) for holder in holders}
-    return {finding.id for finding in case.findings if (incident_of.get(finding.id), finding.guests) in locked_guests}
 
 
 def _quotes_error_of_task(finding: Finding, upid: str) -> bool:

@@ -32,14 +32,21 @@ from pveforensics.history.guests import (
     guest_changes,
     halted_guests,
     kvm_errors,
-    lock_holders,
     own_kernels,
     own_services,
     second_copies,
     unresponsive_guests,
 )
 from pveforensics.history.guests.starts import find_failed_restarts
-from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
+from pveforensics.history.jobs import (
+    backup_runs,
+    backup_server,
+    failed_tasks,
+    replication,
+    stuck_locks,
+    unfinished_tasks,
+    zfs_send,
+)
 from pveforensics.history.jobs.backup_hangs import find_hung_backups
 from pveforensics.history.jobs.replay import find_data_ages
 from pveforensics.history.network import (
@@ -138,6 +145,7 @@ TRACKERS = (
     own_kernels.track,
     devices.track,
     failed_tasks.track,
+    stuck_locks.track_refusals,
     unfinished_tasks.track,
     replication.track,
     zfs_send.track,
@@ -163,7 +171,7 @@ _EFFECT_TRACKERS = (
     backup_runs.track_closing_lines,
     exclusions.track,
     halted_guests.track,
-    lock_holders.track,
+    stuck_locks.track_holds,
     recorded_paths.track,
     dead_links.track,
     shared_switches.track,

@@ -1,6 +1,6 @@
 """The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
@@ -77,16 +77,7 @@ def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding
         if guest.state is GuestState.DOWN:
             lasting += _last_end_of_guest(index, guest.guest, open_incidents)
             lasting += _last_failed_start(index, guest.guest)
-    return [*lasting, *_blocked_migrations(index), *_refusals_by_mounts(index)]
-
-
-def _refusals_by_mounts(index: CaseIndex) -> Iterator[Finding]:
-    """Yield the refusals by a lock of `pct mount` that is still set. It has no task, so no rule can call it stale."""
-    for refusal in index.findings_of_rules(("guest-locked",)):
-        met = (match.first for match in refusal.facts if match.first.fields.get("lock") == "mounted")
-        configured = (lock for state in met for lock in index.intervals(state.subject, "set"))
-        if refusal.recovered_by is None and any(lock.fields["lock"] == "mounted" for lock in configured):
-            yield refusal
+    return [*lasting, *_blocked_migrations(index)]
 
 
 def _blocked_migrations(index: CaseIndex) -> list[Finding]:

@@ -193,9 +193,6 @@ def _is_ongoing(index: CaseIndex, outage: Outage, reporters: Sequence[Finding]) 
         return True
     if outage.capability.aspect is Aspect.BACKUP and outage.effect is Effect.HUNG:
         return outage.is_open  # Only its storage has a finding.
-    if outage.capability.aspect is Aspect.UNLOCKED:
-        stale = index.findings_of_rules(("lock-without-task",))
-        return any(lock.id in index.ongoing and outage.resource.name in lock.guests for lock in stale)
     job = outage.capability
     last = index.outages.latest(job, FOREVER_US) if job.aspect is Aspect.JOB else None
     if last is None or last.start_us > outage.last_sign_us:

@@ -12,7 +12,6 @@ from pveforensics.outages.observers.containers import observe_containers
 from pveforensics.outages.observers.guest_logs import observe_guest_logs
 from pveforensics.outages.observers.hung_backups import observe_hung_backups
 from pveforensics.outages.observers.jobs import observe_jobs
-from pveforensics.outages.observers.locks import observe_stale_locks
 from pveforensics.outages.observers.logins import observe_logins
 from pveforensics.outages.observers.logs import (
     observe_backups,
@@ -48,7 +47,6 @@ OBSERVERS = (
     observe_containers,
     observe_guest_logs,
     observe_hung_backups,
-    observe_stale_locks,
     observe_jobs,
     observe_samples,
     observe_uplinks,

@@ -110,8 +110,6 @@ _SNAPSHOT_TASKS = frozenset(
 )
 LOCK_CHECKING_TASKS = STARTING_TASKS | MOVING_TASKS | _SNAPSHOT_TASKS | {"qmreboot", "vzdump"}
 """These are refused for a locked guest, and remove any lock of their own when they succeed."""
-BEGINS_ONLY_UNLOCKED = "qmigrate"
-"""The API refuses to migrate a locked VM before it creates a task (qemu-server:src/PVE/API2/Qemu.pm `migrate_vm`)."""
 
 REMOVING_TASKS = _with_effect(TaskEffect.REMOVES)
 """A guest no longer exists after these tasks."""

@@ -1007,13 +1007,13 @@ guests.kvm-turned-on-after-network-fault:
   status: ongoing
   status_of_bundle: ongoing
 guests.migration-lock-after-manual-lock:
-  lead: lock-without-task guest:vm:2104 2027-01-03T07:17:44
+  lead: lock-without-task guest:vm:2104 2027-01-03T07:16:57
   guests: vm:2104
   periods:
   - lock:vm:2104 failing (by 2027-01-03T07:16:57, by 2027-01-03T07:17:41)
   - vm:2104 down (2027-01-03T07:17:24, ongoing)
-  - lock:vm:2104 failing (by 2027-01-03T07:18:10, ongoing)
-  cause: lock-without-task guest:vm:2104 unknown
+  - lock:vm:2104 failing (by 2027-01-03T07:17:44, ongoing)
+  cause: lock-without-task guest:vm:2104 stated
   status: ongoing
   status_of_bundle: ongoing
 guests.migration-target-lacks-bridge:

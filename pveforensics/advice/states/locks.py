@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
 from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.history.operations.record import GuestRequest
@@ -16,14 +17,15 @@ from pveforensics.setup.parts import Guest
 from pveforensics.sources.task_types import REMOVING_TASKS
 from pveforensics.timebase import FOREVER_US
 
-_RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
+_RULES = ("lock-without-task", "lock-blocks-recovery", "lock-held-by-task", "guest-locked")
 _REFUSED_TASKS = ("guest-start-failed", "guest-action-refused", "migration-failed", "task-failed")
 _LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "import", "clone", "destroyed"})
 
 
 def find_stale_locks(context: StateContext) -> Iterator[Need]:
     """Yield a need for each reported lock, unless a task holds it or the guest's configuration no longer has it."""
-    findings = group_by_key((guest, finding) for finding in context.open_findings(*_RULES) for guest in finding.guests)
+    reported = (finding for finding in context.open_findings(*_RULES) if not _may_be_held(finding))
+    findings = group_by_key((guest, finding) for finding in reported for guest in finding.guests)
     configured = _locks_by_guest(context, "set")
     refusing = _locks_by_guest(context, "met")
     for guest, about_guest in findings.items():
@@ -34,6 +36,10 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
         failures = context.index.failures_naming(guest)
         if lock.fields["reason"] == MIGRATED_AWAY and any(map(context.gate.is_open, failures)):
             yield Need("migrated-copy", guest, context.guest_facts(guest), failures, settles=(guest,))
+
+
+def _may_be_held(finding: Finding) -> bool:
+    return any(lock.fields.get("why") in ("no_end", "storage") for lock in matches_of([finding], "lock"))
 
 
 def find_incomplete_guests(context: StateContext) -> Iterator[Need]:
@@ -73,15 +79,11 @@ def _find_unfinished_write(tasks: Sequence[GuestRequest]) -> GuestRequest | None
         elif error and error.meaning.id == "live-restore-failed":
             unfinished = last_failed = task
         elif lock := lock_in_error(task.status):
-            if last_failed and _has_left_lock(last_failed, lock, task):
+            if last_failed and lock in last_failed.definition.locks and (last_failed.end or last_failed.at) <= task.at:
                 unfinished = last_failed
         elif task.has_failed and _writes_disks(task):
             last_failed = task
     return unfinished
-
-
-def _has_left_lock(failed: GuestRequest, lock: str, refused: GuestRequest) -> bool:
-    return lock in failed.definition.locks and (failed.end or failed.at) <= refused.at
 
 
 def _locks_by_guest(context: StateContext, state: str) -> Mapping[str, Interval]:

@@ -11,8 +11,8 @@ from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
-from pveforensics.history.jobs.lock_refusals import may_have_been_locked_again
+from pveforensics.history.guests.lock_holders import LOCK_FILE, LOCKS_OF_COMMANDS
+from pveforensics.history.jobs.stuck_locks import locks_of_node
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.signs_of_use import guest_in_backup
@@ -22,7 +22,7 @@ from pveforensics.model import Evidence
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.sources.task_types import ABORTED, look_up_task, noun_of_task
-from pveforensics.timebase import DAY, FOREVER_US, SECOND, Instant
+from pveforensics.timebase import DAY, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
 _COMMANDS_WITH_TASKS = tuple(
@@ -69,21 +69,13 @@ def _is_edit_under_lock(view: TimelineIndex, action: Action) -> bool:
     is_bare_edit = action.command.startswith(("qm set ", "pct set ")) and action.end is None and action.change is None
     if not is_bare_edit:
         return False
-    before = requests_between(view, action.guest, 0, action.at.us)[-1:]
-    after = requests_between(view, action.guest, action.at.us + 1, FOREVER_US)[:1]
-    return bool(before and after) and _have_met_same_lock(view, before[0], after[0])
-
-
-def _have_met_same_lock(view: TimelineIndex, first: GuestRequest, second: GuestRequest) -> bool:
-    """Return whether a lock refused two tasks, and nothing between them can have skipped it or set it again."""
-    lock = lock_in_error(first.status)
-    if lock in ("", LOCK_FILE) or lock != lock_in_error(second.status) or first.node != second.node:
-        return False
-    between = (each for each in logged_commands(view) if each.guest == first.guest and first.at <= each.at <= second.at)
-    if any(word in each.command for each in between for word in ("lock", "-skip", WITHHELD)):
-        return False
-    vmid = first.guest.partition(":")[2]
-    return not may_have_been_locked_again(view, first.node, vmid, lock, first.end or first.at, second.at)
+    for lock in locks_of_node(view, action.node):
+        first, last = lock.refusals[0].at, lock.refusals[-1].at
+        if lock.guest == action.guest and lock.name not in (LOCK_FILE, *LOCKS_OF_COMMANDS) and first < action.at < last:
+            between = (each for each in logged_commands(view) if each.guest == lock.guest and first <= each.at <= last)
+            has_bypass = any(word in each.command for each in between for word in ("lock", "-skip", WITHHELD))
+            return not has_bypass and view.covered(action.node, first, last)
+    return False
 
 
 def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
@@ -156,7 +148,7 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
     form = look_up_task(task.type)
     has_failed = bool(task.status) and not task.has_succeeded
     is_long_freeze = form.freezes and task.end is not None and task.end.seconds_since(at) >= _NOTICED_FREEZE_S
-    can_leave_lock = form.freezes and has_failed
+    can_leave_lock = bool(form.locks) and has_failed
     return Action(
         at,
         task.node,

@@ -172,11 +172,11 @@ def explain_late_start(view: TimelineIndex, down: Interval, setup: GuestSetup) -
 
 
 def _is_finished_backup(view: TimelineIndex, task: GuestRequest, at: Instant) -> bool:
-    """Return whether a task is a backup that had succeeded. A long log may keep only the guest's own line on that."""
+    """Return whether a task is a backup that was over and had stopped nothing. A long log may lack the task's end."""
     if task.type != "vzdump":
         return False
     if task.end is not None:
-        return task.has_succeeded and task.end < at
+        return task.end < at and (task.has_succeeded or is_backup_without_stop(view, task.node, task.guest, task.end))
     logged = lines_of_guest(view, task.node, task.guest, *BACKUP_LINES).between(task.at.us, at.us)
     return any(event.kind == "backup.guest_end" for _, event in logged)
 

@@ -1,67 +1,89 @@
-"""Finds the task whose lock kept a guest from being started or stopped. The task lists still show it after a repair."""
+"""Finds the tasks that took the locks of a guest, how they ended, and the tasks that those locks refused."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice
+from enum import StrEnum
+from itertools import chain
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.jobs.backup_runs import BackupRun, interrupted_vmid, runs_of_node
+from pveforensics.common.span_index import Span, SpanIndex
+from pveforensics.history.guests.guest_ids import name_guest
+from pveforensics.history.jobs.backup_runs import interrupted_vmid, runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of
-from pveforensics.history.jobs.tasks import SETTERS, NodeTask, tasks_of_node, why_ended
-from pveforensics.history.operations.decide import operations_by_upid
-from pveforensics.history.operations.record import Channel
+from pveforensics.history.jobs.tasks import (
+    LONGEST_TASK_US,
+    SETTERS,
+    NodeTask,
+    TaskMention,
+    killed_at,
+    task_of_mention,
+    tasks_of_node,
+    upid_of,
+    when_overtaken,
+    why_ended,
+)
 from pveforensics.index.by_node import first_lines, remembered
-from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Interval
+from pveforensics.model import Event
 from pveforensics.rulepack.errors import look_up_error
+from pveforensics.rulepack.reasons import unwrap_reason
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import Guest
-from pveforensics.sources.task_types import LOCK_CHECKING_TASKS, noun_of_task
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.sources.task_types import ABORTED, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
-_POWER_ACTIONS = {
-    "start": "started",
-    "stop": "stopped",
-    "shutdown": "shut down",
-    "reset": "reset",
-    "reboot": "rebooted",
-}
-_PARTICIPLES = {prefix + action: word for action, word in _POWER_ACTIONS.items() for prefix in ("qm", "vz")}
 LOCK_FILE = "file"
 """A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
+POWER_TASKS = STARTING_TASKS | STOPPING_TASKS | REBOOTING_TASKS | {"qmreset"}
+LOCKS_OF_COMMANDS = ("mounted", "fstrim")
+"""`pct` sets these without a task."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
-_MOST_CITED = 4
-_SHUTDOWNS = ("qmshutdown", "vzshutdown")
-_STOPS = ("qmstop", "vzstop")
-_SHUTDOWN_POLL_US = 3 * SECOND
-"""A shutdown task checks every second whether its guest has ended, and then cleans up."""
-STOPPED_AT = "stopped_at"
-"""The field of a lock that a stop released: the end of that stop, in microseconds."""
+_ERRORS_BEFORE_BACKUP = ("could not activate storage", "can't acquire lock")
+_STEPS_OF_BACKUP = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
 
 
-class _BlockedTask(NamedTuple):
-    """A failed task, when it failed, and the task whose lock it met."""
+class TaskEnding(StrEnum):
+    """How the task of a lock ended."""
 
-    task: Interval
-    at: Instant
-    holder: NodeTask
+    RUNNING = "running"
+    """A task list or its own log has it without a result."""
+    UNLOGGED = "unlogged"
+    """Only its start is logged. The scheduler logs nothing for a task that is killed."""
+    DONE = "done"
+    FAILED = "failed"
+    INTERRUPTED = "interrupted"
+    REBOOTED = "rebooted"
+    KILLED = "killed"
+    OVERTAKEN = "overtaken"
 
 
-def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `lock:<sid>@<n>` held, from the first refused task until the lock was gone."""
-    attempts = (task for task in intervals if task.state == "failed" and task.fields.get("type") in _PARTICIPLES)
-    refusals = sorted(filter(None, (_read_refusal(view, task) for task in attempts)), key=lambda refusal: refusal.at.us)
-    if not refusals:
-        return
-    offline = index_intervals(state for state in intervals if state.state == "offline")
-    by_holder = group_by_key(((refusal.holder.upid, refusal.task.fields["guest"]), refusal) for refusal in refusals)
-    for own in by_holder.values():
-        yield from _describe_hold(view, own, offline)
+class LockHolder(NamedTuple):
+    """A task that took a lock, and by when it was over, if that is known."""
+
+    task: NodeTask
+    ending: TaskEnding
+    end: Instant | None = None
+
+    @property
+    def may_be_running(self) -> bool:
+        """Whether nothing shows its end."""
+        return self.ending in (TaskEnding.RUNNING, TaskEnding.UNLOGGED)
+
+    def may_run_at(self, at: Instant) -> bool:
+        """Return whether it can have been running at a time."""
+        return self.span[0] <= at.us <= self.span[1]
+
+    @property
+    def span(self) -> Span:
+        """The period in which it can have been running."""
+        start_us = self.task.start_us
+        if self.may_be_running:
+            return start_us, FOREVER_US if self.ending is TaskEnding.RUNNING else start_us + LONGEST_TASK_US
+        return start_us, max(start_us, self.end.us - 1) if self.end else start_us
 
 
 def lock_in_error(error: str) -> str:
@@ -73,65 +95,168 @@ def lock_in_error(error: str) -> str:
     return LOCK_FILE if is_timeout and any(path in error for path in _GUEST_LOCK_FILES) else ""
 
 
-def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
-    """Return a failed task with the holder of the lock that it met, if the task lists show one."""
-    lock = lock_in_error(task.fields["reason"])
-    if not lock or task.start is None or task.end is None:
-        return None
-    holder = _holders_by_time(view, task.node, lock, task.fields["tid"]).last_until(task.start.us)
-    if holder is None:
-        return None
-    if lock == LOCK_FILE or holder.has_succeeded:
-        was_running = holder.end >= task.end if holder.end else not why_ended(view, holder)
-        return _BlockedTask(task, task.end, holder) if was_running else None
-    unlocked = _next_success(view, task.fields["guest"], holder.end or holder.start or task.end)
-    return None if unlocked and unlocked < task.end else _BlockedTask(task, task.end, holder)
+def refusing_lock(task: NodeTask) -> str:
+    """Return the lock on which a task failed, or an empty string."""
+    return "" if task.has_succeeded else lock_in_error(task.reason)
 
 
 @remembered
-def _holders_by_time(view: TimelineIndex, node: str, lock: str, vmid: str) -> TimeSequence[NodeTask]:
-    return TimeSequence(_possible_holders(view, node, lock).get(vmid, ()), lambda task: task.start)
+def tasks_by_vmid(view: TimelineIndex, node: str) -> Mapping[str, Sequence[NodeTask]]:
+    """Return the dated tasks of a node, oldest first. A backup job counts as one task for each guest that it reached."""
+    tasks = {(task.tid, task.upid): task for task in tasks_of_node(view, node) if task.upid}
+    for at, begun in view.dated_events(node, "task.start"):
+        key = begun.fields.get("tid", ""), upid_of(begun.fields)
+        if key not in tasks:
+            tasks[key] = _task_of_start(view, begun.fields, at, begun)
+    jobs = [task for task in tasks.values() if task.type == "vzdump"]
+    for backup in (*_interrupted_backups(view, node), *_backups_of_guests(view, node, jobs)):
+        tasks[backup.tid, backup.upid or str(backup.start_us)] = backup
+    dated = sorted((task for task in tasks.values() if task.start and task.tid), key=lambda task: task.start_us)
+    return group_by_key((task.tid, task) for task in dated)
+
+
+def _task_of_start(view: TimelineIndex, fields: Mapping[str, str], at: Instant, begun: Event) -> NodeTask:
+    task = task_of_mention(view, begun.node, TaskMention(fields, "", at, None, begun.evidence[:1]))
+    return replace(task, start=at, has_only_start=True)
+
+
+def _interrupted_backups(view: TimelineIndex, node: str) -> Iterator[NodeTask]:
+    """Yield the backup at which each job for several guests broke off, according to its task log."""
+    for run in runs_of_node(view, node):
+        if not run.task.tid and not run.task.has_succeeded and (vmid := interrupted_vmid(run)):
+            lines = (*run.task.evidence[:1], *first_lines(run.lines("backup.job_start"), 1))
+            yield replace(run.task, tid=vmid, guest=name_guest(view, vmid), evidence=lines)
+
+
+def _backups_of_guests(view: TimelineIndex, node: str, jobs: Sequence[NodeTask]) -> Iterator[NodeTask]:
+    """Yield the backup of each guest that the system log shows. One without a result ends as its job does."""
+    jobs_by_pid = group_by_key((job.pid, job) for job in jobs)
+    unfinished: dict[tuple[str, str], NodeTask] = {}
+    for at, step in view.dated_events(node, *_STEPS_OF_BACKUP):
+        if not step.program:
+            continue
+        vmid, pid = key = step.fields["vmid"], pid_of_line(step.text)
+        backup = unfinished.pop(key, None)
+        if backup is None or step.kind == "backup.guest_start":
+            yield from filter(None, [backup])
+            backup = _task_of_start(view, {"type": "vzdump", "tid": vmid}, at, step)
+            if job := next((job for job in jobs_by_pid[pid] if abs(at.us - job.start_us) < LONGEST_TASK_US), None):
+                backup = replace(job, tid=vmid, guest=backup.guest)
+        if step.kind == "backup.guest_start":
+            unfinished[key] = replace(backup, evidence=(*backup.evidence[:1], *step.evidence[:1]))
+        else:
+            yield _with_result(backup, at, step)
+    yield from unfinished.values()
+
+
+def _with_result(backup: NodeTask, at: Instant, result: Event) -> NodeTask:
+    status = "OK" if result.kind == "backup.guest_end" else result.fields.get("reason") or "job errors"
+    ended = replace(backup, end=at, status=status, reason=unwrap_reason(status), evidence=result.evidence[:1])
+    return replace(ended, unfinished=False, lacks_result=False, has_only_start=False)
+
+
+def as_holder(view: TimelineIndex, task: NodeTask) -> LockHolder:
+    """Return a task with its ending. A task list dates a task that died only when it is next updated."""
+    if task.status and not (task.unfinished or task.lacks_result):
+        failure = TaskEnding.INTERRUPTED if task.status.endswith(ABORTED) else TaskEnding.FAILED
+        return LockHolder(task, TaskEnding.DONE if task.has_succeeded else failure, task.end)
+    ends = {
+        TaskEnding.REBOOTED: view.starts_of_boots(task.node).after(task.start_us),
+        TaskEnding.KILLED: killed_at(view, task),
+    }
+    if task.lacks_result and not task.unfinished:
+        earlier = ((why, at) for why, at in ends.items() if at and task.end and at <= task.end.plus(1))
+        noticed = task.end.meant_as(Meaning.DETECTED) if task.end else None
+        return LockHolder(task, *next(earlier, (TaskEnding.INTERRUPTED, noticed)))
+    why = why_ended(view, task)
+    if not why:
+        return LockHolder(task, TaskEnding.UNLOGGED if task.has_only_start else TaskEnding.RUNNING)
+    ends[TaskEnding.OVERTAKEN] = Instant(when_overtaken(view, task.node, task.start_us)).meant_as(Meaning.DETECTED)
+    return LockHolder(task, TaskEnding(why), ends[TaskEnding(why)])
 
 
 @remembered
-def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str, Sequence[NodeTask]]:
-    """Return the tasks that acquired a kind of lock by VMID. A backup job counts for the guest that it did not finish."""
-    types = _PARTICIPLES.keys() if lock == LOCK_FILE else SETTERS.get(lock, frozenset())
-    tasks = [(task.tid, task) for task in tasks_of_node(view, node) if task.type in types and task.tid and task.upid]
-    if lock == "backup":
-        jobs = (run for run in runs_of_node(view, node) if not run.task.tid and not run.task.has_succeeded)
-        tasks += ((interrupted_vmid(run), run.task) for run in jobs)
-    tasks.sort(key=lambda pair: pair[1].start_us)
-    return group_by_key((vmid, task) for vmid, task in tasks if not was_refused(task))
+def holders_of(view: TimelineIndex, node: str, vmid: str, lock: str) -> Sequence[LockHolder]:
+    """Return the tasks that took a lock of a guest, oldest first. An empty `vmid` or `lock` matches any."""
+    found: list[NodeTask] = []
+    # A migration runs on the node that the guest leaves.
+    for other in view.nodes if lock in ("migrate", "") else (node,):
+        tasks = tasks_by_vmid(view, other)
+        own = tasks.get(vmid, ()) if vmid else chain.from_iterable(tasks.values())
+        found += (task for task in own if _may_have_taken(task, lock))
+    return [as_holder(view, task) for task in sorted(found, key=lambda task: task.start_us)]
 
 
-def was_refused(task: NodeTask) -> bool:
-    """Return whether a task failed because another one had the lock of its guest."""
-    return not task.has_succeeded and bool(lock_in_error(task.reason))
+def _may_have_taken(task: NodeTask, lock: str) -> bool:
+    if refusing_lock(task) or (task.type == "vzdump" and task.status.startswith(_ERRORS_BEFORE_BACKUP)):
+        return False
+    if task.type == "vzdump" and task.guest.startswith("ct:") and lock.startswith("snapshot"):
+        return True  # The backup of a container also takes the locks of its temporary snapshot.
+    return not lock or task.type in (POWER_TASKS if lock == LOCK_FILE else SETTERS.get(lock, ()))
 
 
-def nodes_of_lock(view: TimelineIndex, guest: Guest) -> Sequence[str]:
-    """Return the nodes whose tasks can have set a guest's lock. A migration runs on the node that the guest leaves."""
-    return view.nodes if guest.lock == "migrate" else (guest.current_node,)
+def find_holder(view: TimelineIndex, node: str, vmid: str, lock: str, at: Instant) -> LockHolder | None:
+    """Return the task that can have held a lock at a time, or else the last one, unless the lock was set again since."""
+    running, by_start = _index_holders(view, node, vmid, lock)
+    last = by_start.last_until(at.us)
+    if last is None:
+        return None
+    # A task that got the lock and released it shows that no earlier one still had it.
+    if last.ending is not TaskEnding.DONE:
+        last = max(running.around(at), key=lambda holder: holder.task.start_us, default=last)
+    manual = when_locked_manually(view, node, vmid, at)
+    return None if manual and manual.us > last.span[1] else last
 
 
-def find_lock_setter(view: TimelineIndex, guest: Guest) -> NodeTask | None:
-    """Return the newest task that acquired the lock which a guest has in its configuration."""
-    by_node = (_possible_holders(view, node, guest.lock).get(guest.vmid, ()) for node in nodes_of_lock(view, guest))
-    setters = [task for own in by_node for task in own]
-    if guest.lock == "backup":
-        # A job for several guests is listed only where it broke off, so a later one that worked is not among these.
-        unlocked_us = max((backup.at.us for backup in good_backups_of(view, guest.vmid)), default=0)
-        setters = [task for task in setters if task.tid or task.start_us > unlocked_us]
-    last = max(reversed(setters), key=lambda task: task.start_us, default=None)
-    return None if last and _was_locked_manually(view, guest, last) else last
+@remembered
+def _index_holders(
+    view: TimelineIndex, node: str, vmid: str, lock: str
+) -> tuple[SpanIndex[LockHolder], TimeSequence[LockHolder]]:
+    holders = holders_of(view, node, vmid, lock)
+    return SpanIndex(holders, lambda holder: holder.span), TimeSequence(holders, lambda holder: holder.task.start)
 
 
-def _was_locked_manually(view: TimelineIndex, guest: Guest, task: NodeTask) -> bool:
-    """Return whether somebody has set the lock option since a task ended, so that the lock is not from that task."""
-    updates = view.events_with(guest.current_node, "vmid", guest.vmid, "guest.updated")
-    later = (update for at, update in updates if task.end and at > task.end)
-    return any("-lock" in update.fields.get("options", "").split() for update in later)
+def has_met_task_at_work(view: TimelineIndex, refused: NodeTask) -> bool:
+    """Return whether a task was refused by the lock of another, which then succeeded."""
+    lock = refusing_lock(refused)
+    if not lock or refused.end is None:
+        return False
+    holder = find_holder(view, refused.node, refused.tid, lock, refused.end)
+    return holder is not None and holder.ending is TaskEnding.DONE and holder.may_run_at(refused.end)
+
+
+@remembered
+def unnamed_holders(view: TimelineIndex, node: str, vmid: str, lock: str) -> Sequence[LockHolder]:
+    """Return the tasks that can lock a guest without naming it: clones, and backup jobs that have yet to finish it."""
+    if lock in ("create", "clone"):
+        clone = "vzclone" if lock == "create" else "qmclone"
+        return [as_holder(view, task) for task in tasks_of_node(view, node) if task.type == clone]
+    jobs = (run.task for run in runs_of_node(view, node) if not run.task.tid and lock in ("backup", ""))
+    results = view.events_with(node, "vmid", vmid, "backup.guest_end", "backup.guest_failed")
+    finished_us = max((at.us for at, _ in results), default=0)
+    return [as_holder(view, job) for job in jobs if (job.unfinished or not job.status) and job.start_us > finished_us]
+
+
+def find_last_holder(view: TimelineIndex, node: str, vmid: str, lock: str) -> LockHolder | None:
+    """Return the newest task that can have set the lock which a guest has in its configuration."""
+    last = find_holder(view, node, vmid, lock, Instant(FOREVER_US))
+    if last is None or lock != "backup" or last.ending is TaskEnding.DONE:
+        return last
+    # A job for several guests may be listed only where it broke off, so a later one that worked is not a holder.
+    return None if any(backup.at.us > last.task.start_us for backup in good_backups_of(view, vmid)[-1:]) else last
+
+
+def when_locked_manually(view: TimelineIndex, node: str, vmid: str, until: Instant) -> Instant | None:
+    """Return when somebody last set the lock option of a guest."""
+    updates = view.events_with(node, "vmid", vmid, "guest.updated")
+    times = (at for at, update in updates if at <= until and "-lock" in update.fields.get("options", "").split())
+    return max(times, default=None)
+
+
+def configured_lock(view: TimelineIndex, guest: str) -> str:
+    """Return the lock in the last configuration of a guest, or an empty string."""
+    configured = setup_of(view).guest(guest, newest_time(view)).value
+    return configured.lock if configured else ""
 
 
 def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:
@@ -142,107 +267,5 @@ def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:
     configured = setup_of(view).guest(guest, newest_time(view)).value
     if configured is None or not configured.lock:
         return None
-    last = find_lock_setter(view, configured)
-    return last.start if last and not last.has_succeeded else None
-
-
-def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
-    """Return by when the lock of a guest was gone. A boot logs its removal, but only a success shows `qm unlock`."""
-    locked = find_lasting_lock(view, guest)
-    later = requests_between(view, guest, after.us + 1, locked.us if locked else FOREVER_US)
-    proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, *LOCK_CHECKING_TASKS))
-    successes = [task.at.meant_as(Meaning.DETECTED) for task in islice(proofs, 1)]
-    vmid = guest.partition(":")[2]
-    removals = (at for node in view.nodes for at, _ in view.events_with(node, "vmid", vmid, "lock.stuck_lock_removed"))
-    return min([*successes, *(at for at in removals if at > after)], default=None)
-
-
-def _describe_hold(
-    view: TimelineIndex, refusals: Sequence[_BlockedTask], offline: SpanIndex[Interval]
-) -> Iterator[Interval]:
-    """Yield the state of a lock, unless it was the ordinary lock of a task that made progress."""
-    first = refusals[0]
-    holder = first.holder
-    guest = first.task.fields["guest"]
-    end, closed_by = _end_of_hold(view, refusals[-1])
-    stall = _outage_of_target(view, holder, offline)
-    why = "storage" if stall else _why_held(refusals, closed_by)
-    if not why:
-        return
-    refused = dict.fromkeys(_PARTICIPLES[refusal.task.fields["type"]] for refusal in refusals)
-    fields = {
-        "guest": guest,
-        "why": why,
-        "task": noun_of_task(holder.type),
-        "type": holder.type,
-        "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
-        "user": _requester_of(view, holder),
-        "began": holder.start.utc_words() if holder.start else "",
-        "error": holder.stated_error if why == "failed" else "",
-        "refused": " or ".join(refused),
-        "period": _name_period(refusals) if len(refused) > 1 else "",
-        "storage": stall.fields["storage"] if stall else "",
-        "closed_by": closed_by,
-    }
-    if stopped := _end_of_releasing_stop(view, holder, guest):
-        fields |= {"released_by": "stop", STOPPED_AT: str(stopped.us)}
-    errors = first_lines((refusal.task for refusal in refusals), _MOST_CITED)
-    lines = distinct_lines(*errors, *holder.evidence[:1])
-    yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
-
-
-def _end_of_releasing_stop(view: TimelineIndex, holder: NodeTask, guest: str) -> Instant | None:
-    """Return when a stop ended the guest of a waiting shutdown task, which then finished."""
-    if holder.type not in _SHUTDOWNS or not holder.has_succeeded or holder.start is None or holder.end is None:
-        return None
-    # A stop that only waited for the lock ends after the shutdown, and had no part in it.
-    during = requests_between(view, guest, holder.start.us, holder.end.us)
-    ends = (task.end for task in during if task.type in _STOPS and task.has_succeeded and task.end)
-    return next((end for end in ends if 0 < holder.end.us - end.us <= _SHUTDOWN_POLL_US), None)
-
-
-def _name_period(refusals: Sequence[_BlockedTask]) -> str:
-    """Return the times of the first and the last refusal, unless one minute dates all of them."""
-    first, last = refusals[0].at, refusals[-1].at
-    return f"{first.utc_words()} and {last.utc_words()}" if first.us // MINUTE != last.us // MINUTE else ""
-
-
-def _why_held(refusals: Sequence[_BlockedTask], closed_by: ClosedBy) -> str:
-    """Return `unfinished`, `failed` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
-    holder = refusals[0].holder
-    has_hung = holder.type in _SHUTDOWNS and not holder.has_succeeded
-    if not has_hung and all(refusal.task.fields.get("ordinary") for refusal in refusals):
-        return ""
-    if holder.type in _PARTICIPLES:
-        return "unfinished"
-    was_left = holder.end is None or holder.end <= refusals[-1].at
-    if not was_left or closed_by is not ClosedBy.SUCCEEDED:
-        return ""
-    return "failed" if holder.stated_error else "interrupted"
-
-
-def _end_of_hold(view: TimelineIndex, last: _BlockedTask) -> tuple[Instant | None, ClosedBy]:
-    """Return when a lock is known to have been gone. A lock file is released when its holder ends in any way."""
-    holder = last.holder
-    if holder.end and (holder.has_succeeded or holder.type in _PARTICIPLES):
-        return holder.end, ClosedBy.BACK
-    if unlocked := _next_success(view, last.task.fields["guest"], last.at):
-        return unlocked, ClosedBy.SUCCEEDED
-    is_running = not holder.status and not why_ended(view, holder)
-    return (None, ClosedBy.NOTHING) if is_running else (last.at, ClosedBy.LAST_MESSAGE)
-
-
-def _outage_of_target(view: TimelineIndex, task: NodeTask, offline: SpanIndex[Interval]) -> Interval | None:
-    """Return the outage of the storage to which a backup was writing."""
-    if task.type != "vzdump" or task.start is None:
-        return None
-    scope = BackupRun(view, task, task.start).scope
-    end = task.end or view.ends_of_boots(task.node).after(task.start.us)
-    during = offline.touching(task.start.us, end.us if end else FOREVER_US)
-    of_node = (outage for outage in during if outage.node == task.node)
-    return next((outage for outage in of_node if scope and outage.fields.get("storage") == scope.storage), None)
-
-
-def _requester_of(view: TimelineIndex, holder: NodeTask) -> str:
-    task = operations_by_upid(view).get(holder.upid)
-    return (task.requester if task and task.channel is not Channel.NODE else "") or holder.user
+    last = find_last_holder(view, configured.current_node, configured.vmid, configured.lock)
+    return last.task.start if last and last.ending is not TaskEnding.DONE else None

@@ -16,8 +16,8 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.held_guests import has_kept_guest_down, has_waited_for_storage
+from pveforensics.history.guests.lock_holders import has_met_task_at_work
 from pveforensics.history.guests.starts import starts_at_boot
-from pveforensics.history.jobs.lock_refusals import blocking_locks
 from pveforensics.history.jobs.tasks import (
     PURPOSES,
     TASK_TABLE,
@@ -68,8 +68,8 @@ _RESTART_RETRY_US = MINUTE
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the intervals `task:<type>:<id>@<n>` of what failed in whole or in part, and `lock:<guest>@<n>` met."""
-    finders = (_failed_tasks, _logs_without_end, _backups_without_restart, _partial_resizes, blocking_locks)
+    """Return the intervals `task:<type>:<id>@<n>` of what failed in whole or in part."""
+    finders = (_failed_tasks, _logs_without_end, _backups_without_restart, _partial_resizes)
     return tuple(interval for find in finders for interval in find(view, node))
 
 
@@ -613,7 +613,9 @@ def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -
     if task.type in REPLACING_TASKS and previous is not None and previous.type in STOPPING_TASKS:
         return None  # The guest had been stopped for it, and so stayed down for longer.
     is_start = PURPOSES.get(task.type) == "start"
-    if is_start and not _was_off_on_purpose(view, task.node, successes, failed_at):
+    if is_start and not (
+        _was_off_on_purpose(view, task.node, successes, failed_at) or has_met_task_at_work(view, task)
+    ):
         return None
     last_us = failed_at.us + (_tolerated_delay_us(view, task, previous) if is_start else DAY)
     return next((later for later in successes.between(failed_at.us + 1, last_us) if later.type == task.type), None)

@@ -72,6 +72,8 @@ class NodeTask(Struct):
     """The fields of `_DETAILS` that its own log gives."""
     lacks_result: bool = False
     """Whether its process is known to have ended without writing a result, as when it is killed."""
+    has_only_start: bool = False
+    """Whether the system log has its start, and no task list has the task."""
 
     @property
     def start_us(self) -> int:

@@ -32,7 +32,7 @@ def track(view: TimelineIndex) -> Iterator[Interval]:
         if is_after_window(view, task.at):
             continue
         due = task.at.plus(_LONGEST_US[task.type] / SECOND)
-        if _is_listed_as_running(view, task, due) or _would_log_end(view, task, due):
+        if _is_listed_as_running(view, task, due) or would_log_end(view, task, due):
             fields = {"guest": task.guest, "operation": task.type[2:].replace("delsnapshot", "snapshot removal")}
             subject = f"task:{task.type}:{task.guest.partition(':')[2]}@{task.node}"
             yield Interval(subject, "unfinished", task.at, None, fields, task.evidence[:1])
@@ -48,7 +48,7 @@ def _is_listed_as_running(view: TimelineIndex, request: GuestRequest, due: Insta
     return bool(lists) and any(at and at > due for at in (*collected, *listed))
 
 
-def _would_log_end(view: TimelineIndex, task: GuestRequest, due: Instant) -> bool:
+def would_log_end(view: TimelineIndex, task: GuestRequest, due: Instant) -> bool:
     """Return whether the log of a task goes on without its end."""
     if task.program not in _LOG_RESULTS or not task.evidence:
         return False

@@ -49,6 +49,7 @@ _LEAD_UP_US = 30 * MINUTE
 _REACTION_US = 30 * SECOND
 """What fails this shortly before a node goes down is more likely a part of its crash."""
 
+_STUCK_LOCKS = ("lock-held-by-task", "lock-without-task")
 _EXCLUDING_RULES = (
     "corosync-address-missing",
     "corosync-packets-refused",
@@ -278,16 +279,17 @@ def find_interrupted_fault(view: IncidentView) -> Finding | None:
 
 
 def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Finding | None:
-    """Return the first service failure after a node went down that has its own cause, and lasts or delayed a guest."""
+    """Return a service that failed by itself after its node went down and lasts or delayed a guest, or a stuck lock."""
+    locks = (lock for lock in view.problems if lock.rule in _STUCK_LOCKS and view.head.class_ != "stuck_lock")
     if not view.head.is_node_end:
-        return None
+        return next(locks, None)
     delays = {key for outage in outages for key in outage.prolonged_by}
     for problem in sorted(view.problems, key=time_order):
         is_independent = problem.class_ == "service_failure" and not view.causes_of.get(problem.id)
         matters = problem.id in delays or (problem.end is None and problem.recovered_by is None)
         if is_independent and matters and start_us(problem) > start_us(view.head):
             return problem
-    return None
+    return next(locks, None)
 
 
 def find_lead_up(view: IncidentView) -> list[Finding]:

@@ -136,10 +136,6 @@ def _own_lines(row: OutageRow) -> list[Evidence]:
 
 def _lines_of_last_sign(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
     """Return the latest line that shows the failure of a row, whose end no line states."""
-    if row.kind == "lock":
-        guest = row.subject.partition(":")[2]
-        locks = [lock for lock in index.findings_of_rules(("lock-without-task",)) if guest in lock.guests]
-        return select_naming(guest, lines_of(locks))
     near = index.dated_findings.touching(row.start_us - MINUTE, row.start_us + MINUTE)
     reports = (finding for finding in near if not set(row.evidence[:1]).isdisjoint(finding.evidence))
     dated = {line: at.us for line in (*row.evidence, *lines_of(reports)) if (at := index.time_of(line))}

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.resources import METADATA
-from pveforensics.history.guests.lock_holders import STOPPED_AT
+from pveforensics.history.jobs.stuck_locks import STOPPED_AT
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import lacks_path_in_hook

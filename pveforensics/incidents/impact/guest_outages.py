@@ -11,6 +11,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.findings.matched_facts import matches_of
+from pveforensics.history.jobs.stuck_locks import TAKEN_AT
 from pveforensics.history.nodes.states import WATCHDOG_S
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure, is_lasting_stop, is_refused_by_lock, withholds_quorum
@@ -38,15 +40,14 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
-from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US, Action
-from pveforensics.sources.task_types import TASK_TYPES
+from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US
 from pveforensics.timebase import MINUTE, SECOND
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
 _SHUTDOWNS = frozenset({"planned_shutdown"})
-_LOCKING_VERBS = frozenset(task.verb for task in TASK_TYPES.values() if task.locks)
+
 _OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
 _SAME_END_US = round(_SAME_END_S * SECOND)
@@ -211,9 +212,7 @@ class _OutageFinder:
             cause = self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
         during = naming.touching(*open_span(outage.down_from, outage.down_to))
         incident = self._incident_of(
-            self._loss_at_stop(outage, cause)
-            or _failure_in_effect(outage, naming)
-            or _kept_down_by(self._index, outage, during)
+            self._loss_at_stop(outage, cause) or _failure_in_effect(outage, naming) or _kept_down_by(outage, during)
         )
         of_incident = self._ends_by_incident[incident.id] if incident else []
         during += (end for end in of_incident if _is_on_node(end, outage))
@@ -327,34 +326,23 @@ def _is_collected_before_reset(index: CaseIndex, outage: GuestOutage) -> bool:
     return output is not None and output.start is not None and 0 <= since.seconds_since(output.start) <= WATCHDOG_S
 
 
-def _kept_down_by(index: CaseIndex, outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
+def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
     """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
     if outage.planned:
         return None
-    has_stuck_lock = any(failure.class_ == "stuck_lock" for failure in during)
-    for start in filter(has_failed_to_start, during):
-        if start.impact.effect == "down" or (has_stuck_lock and _is_locked_restart(index, start, outage)):
-            return start
-    return None
+    starts = filter(has_failed_to_start, during)
+    return next(
+        (each for each in starts if each.impact.effect == "down" or _is_locked_restart(each, outage, during)), None
+    )
 
 
-def _is_locked_restart(index: CaseIndex, start: Finding, outage: GuestOutage) -> bool:
-    """Return whether a lock refused the restart of a guest, and would have refused any earlier one too.
-
-    A guest that had long been off was not missed.
-    """
+def _is_locked_restart(start: Finding, outage: GuestOutage, during: Sequence[Finding]) -> bool:
+    """Return whether a lock from before the stop refused the restart of a guest. One that was long off was not missed."""
     if start.start is None or outage.down_from is None or not is_refused_by_lock(start):
         return False
-    down_us, refused_us = outage.down_from.us, start.start.us
-    if not 0 <= refused_us - down_us <= RESTART_US:
-        return False
-    # The index of actions leaves out routine work such as snapshots.
-    own = (action for action in index.case.history.actions if action.guest == outage.guest)
-    return not any(down_us < action.at.us < refused_us for action in filter(_can_set_lock, own))
-
-
-def _can_set_lock(action: Action) -> bool:
-    return action.verb in _LOCKING_VERBS or "lock" in action.options
+    locks = matches_of([failure for failure in during if failure.class_ == "stuck_lock"], "lock")
+    is_older = any(int(lock.fields.get(TAKEN_AT, 0)) <= outage.down_from.us for lock in locks)
+    return is_older and 0 <= start.start.us - outage.down_from.us <= RESTART_US
 
 
 def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

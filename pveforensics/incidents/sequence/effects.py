@@ -132,17 +132,16 @@ def _has_effect(action: Action, state: Entry) -> bool:
         return action.verb in _RETURNS and action.has_succeeded is not False
     if action.has_succeeded is False and action.guest:
         # A reboot that fails to start its guest has stopped it.
-        return _can_be_refusal(state.findings[0], action) if state.findings else action.verb is Verb.REBOOT
+        return _can_be_refusal(state.findings[0]) if state.findings else action.verb is Verb.REBOOT
     if not action.guest and action.verb is Verb.STOP:
         return True  # A daemon that was stopped has not failed.
     is_stop = isinstance(state.source, Milestones) or any(map(_is_plain_stop, state.findings))
     return is_stop and (action.verb in _STOPS or (action.verb is Verb.BACK_UP and not state.findings))
 
 
-def _can_be_refusal(finding: Finding, task: Action) -> bool:
-    """Return whether a finding reports that a task failed, and not what that left behind."""
-    is_of_task = finding.class_ == "task_failure" or is_failed_start(finding)
-    return is_of_task or (finding.class_ == "stuck_lock" and task.verb in (Verb.START, Verb.STOP))
+def _can_be_refusal(finding: Finding) -> bool:
+    """Return whether a finding says no more than the row of a failed task. The headline has the origin of a lock."""
+    return finding.class_ in ("task_failure", "stuck_lock") or is_failed_start(finding)
 
 
 def _is_plain_stop(finding: Finding) -> bool:

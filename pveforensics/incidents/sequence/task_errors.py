@@ -46,11 +46,17 @@ def _cite_error(task: Action, failures: Sequence[Finding], output: ErrorMessage 
 
 def _find_failures(index: CaseIndex, task: Action) -> list[Finding]:
     during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
-    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
+    # A finding that began earlier can have merged this attempt, and states a cause only if that holds for all.
+    explaining = (each for each in during if start_us(each) >= task.at.us - ROUNDING_US or _explains(each, task))
+    own = (each for each in explaining if task.guest in each.guests)
     # While a task hangs, later ones can fail on the same guest for a reason of their own.
     overlapping = index.actions.on_resource(task.resource, task.at.us + 1, task.last_us)
     other_results = {line for other in overlapping for line in other.result_lines}
     return [each for each in own if _reports(each, task, other_results)]
+
+
+def _explains(finding: Finding, task: Action) -> bool:
+    return bool(finding.headline.because) and not set(task.result_lines).isdisjoint(finding.evidence)
 
 
 def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:

@@ -14,7 +14,6 @@ from pveforensics.model import Interval
 from pveforensics.model.outages import PREPARATION_US, Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.setup.service_table import PROXY, unit_named_by
 from pveforensics.sources.task_types import (
-    BEGINS_ONLY_UNLOCKED,
     LOCK_CHECKING_TASKS,
     MOVING_TASKS,
     REBOOTING_TASKS,
@@ -46,7 +45,7 @@ _PROVIDED_BY_UNIT = {PROXY: Aspect.WEB, "pve-cluster": Aspect.PMXCFS}
 
 def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield what each task shows of its guest, and the successes of the types of tasks that have also failed."""
-    failed = [task for task in intervals if task.state == "failed" and task.is_about("task")]
+    failed = [task for task in intervals if task.qualified_state == "task.failed"]
     failed_types = {task.fields["type"] for task in failed if task.fields["how"] == "other"}
     for task in failed:
         yield from _of_failed_task(task)
@@ -55,8 +54,9 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
         if run.end and run.has_succeeded:
             shown = _shown_by_success(view, run, has_type_failed=run.type in failed_types)
             yield from (Observation(each, _when_shown(run, run.end, each), None, run.evidence[:1]) for each in shown)
-        else:
-            yield from _end_of_earlier_lock(view, run)
+        elif run.start and run.start == find_lasting_lock(view, run.guest):
+            found_unlocked = run.start.meant_as(Meaning.DETECTED)
+            yield Observation(Capability(Aspect.UNLOCKED, run.guest), found_unlocked, None, run.evidence[:1])
     for at, event in view.events_of_all("task.end"):
         if event.program == "pvedaemon" and event.fields.get("status") == "OK":
             yield Observation(Capability(Aspect.WORK, event.program, event.node), at, None, event.evidence[:1])
@@ -77,13 +77,6 @@ def _when_shown(task: NodeTask, end: Instant, capability: Capability) -> Instant
     """Return by when a successful task shows that something worked. A reboot is accepted before it stops its guest."""
     is_checked_first = capability.aspect is not Aspect.RUNNING and task.type in REBOOTING_TASKS
     return task.start.meant_as(Meaning.DETECTED) if is_checked_first and task.start else end
-
-
-def _end_of_earlier_lock(view: TimelineIndex, task: NodeTask) -> Iterator[Observation]:
-    """Yield that a VM had no lock when the migration began that left its present one."""
-    if task.type == BEGINS_ONLY_UNLOCKED and task.start and task.start == find_lasting_lock(view, task.guest):
-        began = task.start.meant_as(Meaning.DETECTED)
-        yield Observation(Capability(Aspect.UNLOCKED, task.guest), began, None, task.evidence[:1])
 
 
 def _of_failed_replacement(task: Interval, intervals: Sequence[Interval]) -> Iterator[Observation]:

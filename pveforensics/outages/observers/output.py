@@ -280,10 +280,6 @@ def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
                 yield _OutputReading(service, is_cleared, time_of_output(view, dump), lines_of_rows(dump, row))
 
 
-def _is_held_lock_file(state: Interval) -> bool:
-    return state.qualified_state == "lock.held" and state.end is None and state.fields["why"] == "unfinished"
-
-
 def _guest_locks(
     view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[_OutputReading]:
@@ -291,7 +287,8 @@ def _guest_locks(
     collected = min(filter(None, (dump.at for dump in view.dumps("collect_manifest"))), default=None)
     refused = {interval.fields.get("guest", "") for interval in intervals if interval.state in ("met", "failed")}
     # A task that is still running holds the lock file of its guest, which the configuration does not show.
-    refused -= {lock.fields["guest"] for lock in intervals if _is_held_lock_file(lock)}
+    lasting = (lock.fields for lock in intervals if lock.qualified_state == "lock.held" and lock.end is None)
+    refused -= {lock["guest"] for lock in lasting if lock["why"] == "unfinished"}
     for sid in sorted(refused & configuration.guests.keys()):
         guest = configuration.guests[sid]
         if guest.evidence is not None:

@@ -50,6 +50,7 @@ _LOSSES = {
     "guest.silenced": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "guest.stalled": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", is_inferred=True),
     "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),
+    "lock.set": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest", {"has_refused": ("yes",)}),
     "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),
     "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": _UNCLEAN_ENDS}),
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),

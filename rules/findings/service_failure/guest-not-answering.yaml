@@ -12,8 +12,10 @@ headline:
   now: "does not respond to QMP commands"
   now_many: "do not respond to QMP commands"
   consequence: "[[A backup of {silent.fields.backing_up} was running at that time.]]"
+  because: "[[{snapshot.fields.type}]]"
   reason: "{guests} stopped responding to QMP commands"
 phrases:
+  snapshot.fields.type: {qmdelsnapshot: "QEMU was busy deleting an internal qcow2 snapshot", "*": "QEMU was busy creating an internal qcow2 snapshot"}
   guests: {"": "A virtual machine"}
 impact: {effect: hung, text: "QMP commands timed out"}
 check: "VMs that did not respond to QMP commands"
@@ -27,8 +29,11 @@ find:
   - as: known
     absence: {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
     coverage: best_effort
+  - {as: snapshot, state: task.failed, where: {guest: "{silent.fields.guest}", error: {contains: "-internal-sync' failed - got timeout"}}, on: same, between: [silent.start, silent.start], optional: true}
   - as: own_fault
     any:
+      # QEMU runs no other command while it works on a snapshot inside an image.
+      - {state: task.failed, where: {guest: "{silent.fields.guest}", error: {contains: "-internal-sync' failed - got timeout"}}, on: same, between: [silent.start, silent.start]}
       # A VM that had to be killed or reset was hung, whichever task failed first.
       - {state: guest.unresponsive, where: {guest: "{silent.fields.guest}", ended_by: {not: ""}}, on: same, between: [silent.start, silent.start]}
       # A reset or a shutdown that fails is a result of the hang, and does not explain it.
@@ -72,6 +77,16 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html
 examples:
+  - name: the deletion of an internal snapshot blocks QEMU
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha qm[1500]: <root@pam> starting task UPID:alpha:000005DD:0003E15A:69B4C120:qmdelsnapshot:310:root@pam:
+        Mar 14 02:00:17 alpha pvestatd[1820]: VM 310 qmp command failed - VM 310 qmp command 'query-proxmox-support' failed - got timeout
+        Mar 14 02:00:27 alpha pvestatd[1820]: VM 310 qmp command failed - VM 310 qmp command 'query-proxmox-support' failed - got timeout
+        Mar 14 02:00:37 alpha pvestatd[1820]: VM 310 qmp command failed - VM 310 qmp command 'query-proxmox-support' failed - got timeout
+        Mar 14 02:00:47 alpha pvestatd[1820]: VM 310 qmp command failed - VM 310 qmp command 'query-proxmox-support' failed - got timeout
+        Mar 14 02:10:00 alpha qm[1500]: <root@pam> end task UPID:alpha:000005DD:0003E15A:69B4C120:qmdelsnapshot:310:root@pam: VM 310 qmp command 'blockdev-snapshot-delete-internal-sync' failed - got timeout
+    expect: {fires: {nodes: [alpha]}}
   - name: pvestatd asks in vain
     lines:
       alpha: |

@@ -6,12 +6,11 @@ course: event
 headline:
   logged: true
   subject: "{guests}"
-  says: "was locked[[ ({lock.fields.lock})]]"
+  says: "was locked[[ ({lock.fields.lock})]][[ and could not be {lock.fields.refused}]]"
   many: "were locked"
-  mechanism: "[[{refused.fields.how} was refused because of the lock.]]"
-  reason: "a guest lock[[ ({lock.fields.lock})]] was still set"
+  because: "[[{lock.fields.origin}]]"
+  reason: "{guests} was locked[[ ({lock.fields.lock})]]"
 phrases:
-  refused.fields.how: {start: "The start of {guests}", "*": "An action on {guests}"}
   guests: {"": "A guest"}
 impact: {effect: unknown, text: "Action refused by a lock"}
 check:
@@ -28,7 +27,11 @@ per: node
 merge: 30m
 find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
-  - {as: refused, state: task.failed, where: {reason: {contains: is locked (}, guest: "{lock.fields.guest}"}, on: same, optional: true}
+  # The cleanup after a failed mount meets the lock that the same operation has just set.
+  - as: foreign
+    any:
+      - {state: lock.met, where: {guest: "{lock.fields.guest}", lock: {not: [mounted, create]}}, on: same}
+      - {absence: {event: guest.container_mount_failed, on: same, between: [lock.start - 10s, lock.start]}, coverage: best_effort}
 guests: "{lock.fields.guest}"
 diagnose: []
 avoid: []

@@ -36,16 +36,14 @@ find:
     coverage: best_effort
 guests: ["vm:{lock.fields.vmid}", "ct:{lock.fields.ctid}", "vm:{lock.fields.migrated}"]
 storages: "{lock.fields.storage}"
-diagnose:
-  - text: "Check which process holds the lock file"
-    on: "{node}"
-    command: "timeout -k 5 20 lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
+diagnose: []
 avoid:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 fix:
-  - text: "Check whether the process that holds the lock is waiting for a storage or an unresponsive guest, and stop it if it hangs"
+  - text: "Check which process holds the lock file, and whether it is waiting for a storage or an unresponsive guest. Stop it if it hangs"
     aim: restore
-    follows_check: true
+    on: "{node}"
+    command: "timeout -k 5 20 lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
 why: |
   A file lock is released when its process exits. A process that is blocked on storage I/O holds the lock until the
   storage responds.

@@ -1,25 +1,19 @@
 id: lock-held-by-task
 split_from: [guest-locked, guest-start-failed, lock-file-timeout, task-failed]
 class: stuck_lock
-title: "The {lock.fields.task} task of {guests}[[ on {node}]] kept it locked"
-summary: "{guests} stayed locked because {lock.fields.why}. It could not be {lock.fields.refused}.[[ {lock.fields.user} had started that task at {lock.fields.began}.]]"
+title: "{guests}[[ on {node}]] stayed locked[[ ({lock.fields.lock})]]"
+summary: "{guests} stayed locked[[ because {lock.fields.origin}]]. It could not be {lock.fields.refused}.[[ {lock.fields.user} had started that task at {lock.fields.began}.]]"
 course: outage
 intermittent: true
 headline:
   subject: "{guests}"
-  says: "stayed locked"
-  since: "has been locked"
-  now: "is locked"
+  says: "was locked[[ ({lock.fields.lock})]][[ and could not be {lock.fields.refused}]]"
+  since: "has been locked[[ ({lock.fields.lock})]][[ and cannot be {lock.fields.refused}]]"
+  now: "is locked[[ ({lock.fields.lock})]][[ and cannot be {lock.fields.refused}]]"
   recovered: "was no longer locked"
-  because: "{lock.fields.why}"
-  reason: "the {lock.fields.task} task of {guests} kept it locked"
+  because: "[[{lock.fields.origin}]]"
+  reason: "{guests} was locked[[ ({lock.fields.lock})]]"
   weight: 45  # The storage of a backup matters less than the guest that it keeps locked.
-phrases:
-  lock.fields.why:
-    unfinished: "its {lock.fields.task} task kept waiting"
-    interrupted: "an interrupted {lock.fields.task} task had not removed its lock"
-    failed: "a failed {lock.fields.task} task had not removed its lock"
-    storage: "{lock.fields.storage} went offline during its backup"
 impact: {effect: unknown, text: "Could not be {lock.fields.refused}"}
 check: {name: "Tasks that kept a guest locked", fallback: true}
 criticality: medium
@@ -33,6 +27,7 @@ storages: "{lock.fields.storage}"
 diagnose: []
 avoid:
   - text: "Do not unlock {guests} or delete its lock file while its {lock.fields.task} task is running"
+    where: {task: {not: ""}}
     while: lasting
 fix: []
 prevent:

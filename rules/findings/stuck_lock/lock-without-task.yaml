@@ -5,16 +5,13 @@ summary: "The configuration of {lock.fields.guest}[[ on {node}]] still has a {lo
 course: fault
 kind: state
 headline:
-  subject: "{lock.fields.guest}"
-  says: "was left with a stale {lock.fields.lock} lock"
-  since: "has had a stale {lock.fields.lock} lock"
-  now: "has a stale {lock.fields.lock} lock"
-  because: "[[the task failed with “{lock.fields.error}”]]"
-  consequence: "It blocks starts, migrations and backups."
-  reason: "{lock.fields.guest} was left with a stale {lock.fields.lock} lock"
-  mechanism: "[[A task such as {lock.fields.task} can leave its lock behind if it fails or is interrupted.]]"
+  subject: "{guests}"
+  says: "was locked[[ ({lock.fields.lock})]][[ and could not be {lock.fields.refused}]]"
+  since: "has been locked[[ ({lock.fields.lock})]][[ and cannot be {lock.fields.refused}]]"
+  now: "is locked[[ ({lock.fields.lock})]][[ and cannot be {lock.fields.refused}]]"
+  because: "[[{lock.fields.origin}]]"
+  reason: "{guests} was locked[[ ({lock.fields.lock})]]"
 phrases:
-  lock.fields.lock: {migrate: "migration", create: "creation", import: "live import", suspending: "hibernation", suspended: "hibernation"}
   lock.fields.reason:
     image_gone: "its saved memory image is missing"
     rebooted: "its task began before the last boot of {lock.fields.task_node} and can no longer be running"

@@ -42,15 +42,19 @@ fix:
     aim: protect_data
     goal: exclude-server
     where: {backed_up_server: {not: ""}}
+  - text: "Run the backup[[ of {guests}]] again after its lock has been removed"
+    aim: protect_data
+    where: {told: {contains: "is locked ("}}
+    acts: ["retry backup"]
   - text: "Run the backup[[ of {guests}]] again"
     aim: protect_data
-    where: {saved: "", pending: "", backed_up_server: "", reason: {lacks: unable to find VM}}
+    where: {saved: "", pending: "", told: {lacks: "is locked ("}, backed_up_server: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
   - text: "Run the backup[[ of {guests}]] again[[. Its {task.fields.disruptive_mode} mode interrupts running guests, so choose a maintenance window]]"
     aim: protect_data
     on: "{node}"
     command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"
-    where: {pending: {not: ""}, backed_up_server: "", reason: {lacks: unable to find VM}}
+    where: {pending: {not: ""}, told: {lacks: "is locked ("}, backed_up_server: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.

@@ -32,6 +32,6 @@ def test_a_dead_migration_did_not_leave_a_lock_that_somebody_set_later(is_locked
     }
     case = analyze(log.files() | files)
     story = all_stories(case)
-    assert "stale migration lock" in story
-    assert ("can leave its lock behind" in story) != is_locked_anew
+    assert "has been locked (migrate)" in story
+    assert ("an interrupted migration left the lock behind" in story) != is_locked_anew
     assert ("kim unlocked" in story) == is_locked_anew

@@ -191,7 +191,7 @@ def test_the_lock_of_a_killed_job_is_dated_by_that_job():
     files = bundle(run(1), killed)
     files["alpha/var/log/pve/tasks/active"] = f"{killed[0]} 1 {killed[1]}\n"
     files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "lock: backup\n"
-    assert "stale backup lock since at least 01:05" in printed_headline(case(files))
+    assert "locked (backup) since at least 01:05" in printed_headline(case(files))
 
 
 def test_a_killed_run_also_skipped_the_member_of_its_pool_that_another_node_backed_up_the_night_before():

@@ -1,6 +1,6 @@
 from nodelog import boot, dump, event, log, told
 
-from pveforensics.history.jobs import failed_tasks, replication
+from pveforensics.history.jobs import failed_tasks, replication, stuck_locks
 from pveforensics.history.network import network_cards
 from pveforensics.history.nodes import resources
 from pveforensics.history.storage import disks
@@ -151,7 +151,9 @@ LOCKED = "pvedaemon: VM 101 is locked (backup)"
 
 def test_a_lock_without_an_owner():
     [(_, _, fields)] = told(
-        failed_tasks.track(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])), "lock:vm:101@alpha", "met"
+        stuck_locks.track_refusals(log((5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
+        "lock:vm:101@alpha",
+        "met",
     )
     assert fields["held"] == "no"
 
@@ -159,7 +161,7 @@ def test_a_lock_without_an_owner():
 def test_lock_of_a_running_backup():
     begun = "pvescheduler: INFO: Starting Backup of VM 101 (qemu)"
     [(_, _, fields)] = told(
-        failed_tasks.track(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
+        stuck_locks.track_refusals(log((4000, begun), (5000, LOCKED), boots=[boot("alpha", 0, None, "open")])),
         "lock:vm:101@alpha",
         "met",
     )
@@ -170,16 +172,16 @@ def test_backup_that_died_with_its_node_holds_nothing():
     begun = "pvescheduler: INFO: Starting Backup of VM 101 (qemu)"
     boots = [boot("alpha", 0, 4500, "unclean", 4600), boot("alpha", 4600, None, "open")]
     [(_, _, fields)] = told(
-        failed_tasks.track(log((4000, begun), (5000, LOCKED), boots=boots)), "lock:vm:101@alpha", "met"
+        stuck_locks.track_refusals(log((4000, begun), (5000, LOCKED), boots=boots)), "lock:vm:101@alpha", "met"
     )
     assert fields["held"] == "no"
 
 
 def test_hibernated_guest_and_a_log_that_does_not_reach_back():
-    assert failed_tasks.track(log((5000, "pvedaemon: VM 101 is locked (suspended)"))) == ()
-    assert [f["held"] for _, _, f in told(failed_tasks.track(log((5000, LOCKED))), "lock:vm:101@alpha", "met")] == [
-        "untold"
-    ]
+    assert stuck_locks.track_refusals(log((5000, "pvedaemon: VM 101 is locked (suspended)"))) == ()
+    assert [
+        f["held"] for _, _, f in told(stuck_locks.track_refusals(log((5000, LOCKED))), "lock:vm:101@alpha", "met")
+    ] == ["untold"]
 
 
 def test_job_fails_with_its_cause_and_recovers_in_silence():
