@@ -463,20 +463,7 @@ def _link_failures_without_dated_loss(view: TimelineIndex, node: str) -> list[In
     # A single loss means nothing in a log of months, but it matters in a few lines that somebody selected.
     least = LEAST_FLAPS if _is_long_kernel_log(view, node) else 1
     # The driver's messages take precedence, because the bridge only reacts to them.
-    return _flaps(view, node, LOST, least) or _failures_of_bridge_ports(view, node)
-
-
-def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
-    """Return the flapping of bridge ports, or else each long interruption. Some drivers, such as virtio, log none."""
-    if flaps := _flaps(view, node, "bridge_port_down", LEAST_FLAPS):
-        return flaps
-    details = {"shape": "nic", "drops": "1", "times": "", "closed_by": ClosedBy.UP}
-    returned = (loss for loss in carriers_of(view, node).losses if not loss.is_stated and loss.closed_by == ClosedBy.UP)
-    return [
-        network_trouble(node, loss.start, loss.end, loss.evidence, nic=loss.interface, **details)
-        for loss in returned
-        if loss.until_us - loss.start.us > _PORT_SETUP_US and is_failure_of_port(view, node, loss.event)
-    ]
+    return _flaps(view, node, LOST, least) or _flaps(view, node, "bridge_port_down", LEAST_FLAPS)
 
 
 def is_failure_of_port(view: TimelineIndex, node: str, loss: Event) -> bool:
