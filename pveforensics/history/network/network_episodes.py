@@ -702,7 +702,7 @@ def find_culprit(signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit
         return _blame_without_lost_connection(signs, pausers, known_losses)
     common = set.intersection(*map(set, pairs))
     if not common:
-        return _blame_several_nodes(signs, pairs, pausers, known_losses)
+        return _blame_several_nodes(signs, pairs, known_losses)
     if len(common) == 2:
         return _blame_within_pair(signs, common, pausers, known_losses)
     if common & pausers:
@@ -777,13 +777,11 @@ def _nodes_that_lost(moments: Mapping[str, SortedTimes], signs: list[NetworkSign
     return {node for node, losses in moments.items() if losses.any_between(first - SECOND, first + MINUTE)}
 
 
-def _blame_several_nodes(
-    signs: list[NetworkSign], pairs: set[Pair], pausers: set[str], known_losses: KnownLosses
-) -> Culprit:
+def _blame_several_nodes(signs: list[NetworkSign], pairs: set[Pair], known_losses: KnownLosses) -> Culprit:
     """Attribute a burst in which no single node is part of every lost connection.
 
     All nodes are blamed if every connection was lost. In a partition, the nodes that lost quorum are blamed. Otherwise
-    it is the smallest set of nodes that explains the losses.
+    the result is undecided.
 
     A sign is one logged network symptom, such as a link that went down, and a burst is a group of signs that are
     seconds apart.
@@ -798,24 +796,10 @@ def _blame_several_nodes(
     if not inquorate and (silent := _lost_without_log(pairs, known_losses)):
         # The nodes with a log kept each other and their quorum. The others may just as well have lost power.
         return _blame(silent, "isolated")
-    # Every node lost the same number of peers, so nothing singles out one side.
-    if len(set(lost_peer_counts.values())) == 1:
-        return _blame(lost_peer_counts, "partition", decided=False)
-    return _blame(_fewest_to_blame(pairs, pausers), "partition", decided=False)
+    return _blame(lost_peer_counts, "partition", decided=False)
 
 
 def _lost_without_log(pairs: set[Pair], known_losses: KnownLosses) -> set[str]:
     """Return the nodes without a log, if every lost connection led to one of them."""
     silent = [set(two) - known_losses.logged for two in pairs]
     return set().union(*silent) if all(silent) else set()
-
-
-def _fewest_to_blame(pairs: set[Pair], pausers: set[str]) -> set[str]:
-    """Return a small set of nodes that contains at least one end of every lost connection."""
-    chosen: set[str] = set()
-    while pairs:
-        # Greedily take the node that is part of the most losses, but prefer one that was paused.
-        degree = Counter(name for two in pairs for name in two)
-        chosen.add(most := max(degree, key=lambda name: (name in pausers, degree[name], name)))
-        pairs = {two for two in pairs if most not in two}
-    return chosen
