@@ -38,14 +38,14 @@ from pveforensics.history.cluster.last_contact import ERROR_TO_RESET_S
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.cluster.quorum import windows_by_span
 from pveforensics.history.network.final_isolation import final_isolation
+from pveforensics.history.nodes.states import runs_by_first_sign
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
-from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
 from pveforensics.setup.quorum_votes import logged_membership_us
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _FINAL_EXPIRIES = ("watchdog_expired", "watchdog_client_died")
 _EXPIRIES = (*_FINAL_EXPIRIES, "watchdog_about_to_expire")
@@ -209,18 +209,12 @@ def _pmxcfs_dead(minute: _LastMinute) -> Lines:
     return () if minute.events(-70, -20, "pmxcfs_started") else first_lines(refused, 2)
 
 
-@remembered
-def _runs_by_start(view: TimelineIndex, node: str) -> TimeSequence[CorosyncRun]:
-    """Return the runs of corosync on a node. One whose start is unknown counts from its first line."""
-    return TimeSequence(corosync_runs(view, node), lambda run: run.start or run.seen or Instant(-FOREVER_US))
-
-
 def _corosync_down(minute: _LastMinute) -> Lines:
     """Return the line that shows that corosync stopped or crashed in the 90 seconds before the expiry.
 
     If the log begins after that, it shows only that pmxcfs could not connect to corosync.
     """
-    last = _runs_by_start(minute.view, minute.node).last_until(minute.expiry.us)
+    last = runs_by_first_sign(minute.view, minute.node).last_until(minute.expiry.us)
     if last is None:
         return first_lines(minute.events(-60, 0, "pmxcfs_corosync_unreachable"), 1)
     if last.end is None or last.ended not in ("clean", "crash"):

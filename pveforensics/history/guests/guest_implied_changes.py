@@ -163,7 +163,7 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         if not (request.is_start_at_boot or is_of_container):
             continue
         until_us = max(request.at, request.end).us + SECOND if request.end else request.at.us + START_TAKES_US
-        next_boot = _next_boot(view, request.node, request.at)
+        next_boot = view.starts_of_boots(request.node).after(request.at.us)
         if next_boot is not None:
             until_us = min(until_us, next_boot.us)
         until_us = _until_next_stop_us(view, request, until_us)
@@ -227,17 +227,12 @@ def _port_of_start(view: TimelineIndex, request: GuestRequest, until_us: int) ->
     return first_forwarding(view, request.node, request.guest.partition(":")[2], request.at.us, over_us)
 
 
-def _next_boot(view: TimelineIndex, node: str, at: Instant) -> Instant | None:
-    boot = view.boot_at(node, at)
-    return boot.next_start if boot else None
-
-
 def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
     """Return whether a start succeeded according to its result, or because `startall` ended without reporting it."""
     if request.status:
         return request.has_succeeded
     ends = view.events_with(request.node, "type", "startall", "task.end")
-    until = _next_boot(view, request.node, request.at) or Instant(request.at.us + HOUR)
+    until = view.starts_of_boots(request.node).after(request.at.us) or Instant(request.at.us + HOUR)
     return any(request.at.us <= at.us <= until.us for at, _ in ends)
 
 

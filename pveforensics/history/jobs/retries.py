@@ -47,8 +47,7 @@ def is_scheduler_held_up(view: TimelineIndex, node: str, last_failure: Instant, 
 
 def can_scheduler_run(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the scheduler had not been stopped by a time, and its passes around that time did not fail."""
-    boot = view.boot_at(node, at)
-    booted = boot.start if boot and boot.start else Instant(0)
+    booted = Instant(view.booted_us(node, at))
     return not _was_scheduler_stopped(view, node, booted, at) and _first_free_pass(view, node, at) == at
 
 

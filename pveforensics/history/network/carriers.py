@@ -203,8 +203,7 @@ class _CarrierReader:
         """Return whether an 802.3ad bond that lost a port has enough others. It selects their aggregator without a line."""
         setup = setup_of(self._view)
         needed = setup.ports_for_aggregator(self._node, bond, at).value
-        boot = self._view.boot_at(self._node, at)
-        booted_us = boot.start.us if boot and boot.start else -FOREVER_US
+        booted_us = self._view.booted_us(self._node, at)
         ups = link_ups(self._view, self._node)
         ports = set(setup.interfaces_below(self._node, bond, at).or_else(()))
         others = ports.difference(self._down)

@@ -535,16 +535,8 @@ def _has_gone_down(view: TimelineIndex, split: ForcedSplit, node: str, at: Insta
         is_off = boot.next_start is None or boot.next_start.us > at.us
         if boot.manner == BootManner.UNCLEAN and boot.end is not None and boot.end.us <= at.us and is_off:
             return True
-    return node not in split.members and _is_lost_to_majority(view, node, at)
-
-
-def _is_lost_to_majority(view: TimelineIndex, node: str, at: Instant) -> bool:
-    """Return whether the quorate partition had lost contact with a node at that time."""
-    return any(
-        gone.start is not None and gone.start.us <= at.us and (gone.end is None or at.us <= gone.end.us)
-        for gone in losses_by_span(view, node).around(at)
-        if gone.fields["side"] == "quorate"
-    )
+    is_lost_to_majority = any(loss.fields["side"] == "quorate" for loss in losses_by_span(view, node).around(at))
+    return node not in split.members and is_lost_to_majority
 
 
 @remembered

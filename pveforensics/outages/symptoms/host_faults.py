@@ -82,8 +82,7 @@ def _hides_own_subnet(view: TimelineIndex, command: Action) -> bool:
 
 def _edits_applied_by(view: TimelineIndex, reload: Action) -> Iterator[Action]:
     """Return the commands since the previous reload or boot, the latest first."""
-    boot = view.boot_at(reload.node, reload.at)
-    booted_us = boot.start.us if boot and boot.start else 0
+    booted_us = view.booted_us(reload.node, reload.at)
     earlier = reversed(commands_on(view, reload.node).between(booted_us, reload.at.us - 1))
     return takewhile(lambda command: not reads_interfaces(command), earlier)
 
