@@ -413,6 +413,8 @@ def _reason_clause(view: IncidentView, cause: Finding) -> str:
     """Return the cause's reason, with the names of its nodes unless they are those of the failure."""
     equals: Sequence[Finding] = [each for each in view.findings if is_same_failure(cause, each)] or [cause]
     is_same_nodes = set(nodes_of(equals)) >= set(nodes_of(view.group))
+    if cause.class_ == "planned_shutdown":
+        is_same_nodes = is_same_nodes and not set(cause.nodes).isdisjoint(nodes_of(view.group))
     is_subject = view.head.headline.about == "nodes" or len(nodes_of(equals)) > 1
     # Corosync blocks pmxcfs on all members, so the node whose log shows it is no culprit.
     is_shared_block = cause.rule == "pmxcfs-blocked" and set(cause.nodes) < set(nodes_of(view.group))
