@@ -90,11 +90,19 @@ def key_of_action(action: Action) -> Hashable:
 def key_of_step(judged: JudgedAction) -> Hashable:
     """Return a key that is equal for the actions that have the same clause and the same outcome."""
     action = judged.action
+    if _is_failed_start_of_unit(action):
+        return action.author, action.node
     origin = action.login.address if action.login else None
     has_failed = action.has_succeeded is False
     outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start, action.is_idle_stop)
     content = (action.command, action.logged_options) if action.verb is Verb.CHANGE else None
     return judged.result, key_of_action(action), content, origin, outcome
+
+
+def _is_failed_start_of_unit(action: Action) -> bool:
+    """Return whether this is a failed retry. systemd also starts a unit for each one that needs it."""
+    is_of_unit = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+    return is_of_unit and action.verb in (Verb.START, Verb.RESTART) and action.has_succeeded is False
 
 
 def entry_of_step(step: Sequence[JudgedAction]) -> Entry:

@@ -156,6 +156,8 @@ def _describe_dropped_disk(deeds: ListedActions) -> str:
 def _describe_deed(actions: Sequence[Action], *, had_effect: bool) -> str:
     if actions[0].verb is Verb.BOOT and not actions[0].actor:
         return f"{list_nodes(action.node for action in actions)} booted"
+    if len({action.is_automatic for action in actions}) > 1:
+        actions = [replace(action, actor="", login=None) for action in actions]
     return describe_actions(actions, had_effect=had_effect)
 
 
