@@ -301,7 +301,16 @@ class RelevanceTest:
 
     def _is_of_failed_kind(self, action: Action) -> bool:
         """Return whether an action concerns the kind of thing that failed, although nothing names its resource."""
-        return self._frees_space(action) or self._is_of_failed_part(action) or self._reroutes(action)
+        is_of_failed_part = self._is_of_failed_part(action) or self.explains_missing_module(action)
+        return is_of_failed_part or self._frees_space(action) or self._reroutes(action)
+
+    def explains_missing_module(self, action: Action) -> bool:
+        """Return whether Perl failed on a node with an unfinished upgrade, or for lack of the module of this package."""
+        broken = matches_of([each for each in self.failures if each.rule == "perl-modules-broken"], "broken")
+        packages = {f"lib{each.fields.get('module', '').replace('::', '-').lower()}-perl" for each in broken}
+        if not packages or action.change is None or action.node not in self.nodes:
+            return False
+        return action.change.is_unfinished or action.change.name in packages
 
     def _reroutes(self, action: Action) -> bool:
         """Return whether a command changed the network of a node that lost a connection."""

@@ -110,10 +110,10 @@ def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tup
         kernel = KERNEL.fullmatch(row["package"])
         if kernel is not None and row["action"] in ("install", "upgrade"):
             yield row, f"kernel {kernel['version']}-pve {_was([row])} installed", "kernel", "package:kernel"
-        elif meaning_of("package", row["package"]) or row["package"] in _OF_SERVICES:
+        elif meaning_of("package", row["package"]) or row["package"] in _OF_SERVICES or _is_of_module(row):
             topic = "cluster" if _CLUSTER_PACKAGE.match(row["package"]) else ""
             # A first installation replaces nothing that had been working.
-            subject = "" if row["action"] == "install" else f"package:{row['package']}"
+            subject = "" if row["action"] == "install" and not _is_of_module(row) else f"package:{row['package']}"
             yield row, _describe_package(row, _was([row])), topic, subject
         else:
             others.append(row)
@@ -121,6 +121,11 @@ def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tup
         yield others[0], _describe_others(others, is_rest=len(others) < len(rows)), "bulk", ""
     if has_ends and not rows[0].get("end"):
         yield rows[0], "an apt run started, and its end is not logged", "", "apt:unfinished"
+
+
+def _is_of_module(row: PackageRow) -> bool:
+    """Return whether a Perl module came or went. The error of a daemon that lacks one names it."""
+    return row["package"].endswith("-perl") and row["action"] in ("install", "remove", "purge")
 
 
 def _is_done(row: PackageRow) -> bool:

@@ -18,6 +18,7 @@ from pveforensics.model.action_wording import describe_edit
 from pveforensics.model.actions import CRON_JOB, NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.MOVE, Verb.DISABLE)
@@ -182,7 +183,9 @@ class _TriggerSearch:
             yield Trigger(action)
 
     def _is_edit_in_error(self, edit: Action) -> bool:
-        """Return whether the errors name the value that an edit set, or the storage that it had just reconfigured."""
+        """Return whether the errors name the file or the value of an edit, or a storage that it had just reconfigured."""
+        if self._root.class_ == "service_failure" and self._has_broken_service(edit):
+            return True
         if is_failed_start(self._root) and self._test.has_value_in_error(edit):
             return True
         is_of_storage = edit.resource is not None and edit.resource.kind is ResourceKind.STORAGE
@@ -190,6 +193,17 @@ class _TriggerSearch:
         is_reconfigured = is_of_storage and not is_of_content
         is_recent = self._failed_us - edit.at.us <= _SETTLING_US
         return is_reconfigured and is_recent and self._test.is_in_error(edit) and not self._test.is_short_of_space
+
+    def _has_broken_service(self, edit: Action) -> bool:
+        """Return whether the errors of a service point to an edited file or package, and it has not started since."""
+        path = edit.resource.name if edit.resource and edit.resource.kind is ResourceKind.FILE else ""
+        local_path = path.replace(f"/nodes/{edit.node}/", "/local/")
+        is_named = bool(path) and any(local_path in line.text for line in self._root.evidence)
+        units = (unit for unit in self._test.failed if unit.kind is ResourceKind.SERVICE)
+        services = (Capability(Aspect.SERVICE, unit.name, unit.node) for unit in units)
+        starts = filter(None, (self._index.outages.first_success(service, edit.at.us) for service in services))
+        is_named = is_named or self._test.explains_missing_module(edit)
+        return is_named and all(start.at.us > self._failed_us - NOTICED_US for start in starts)
 
     def _has_started_since(self, action: Action) -> bool:
         """Return whether a guest of the failure has started since an action. That says nothing about its replica."""
