@@ -26,6 +26,12 @@ merge: {within: 1s, by: [why], subjects: any}
 find:
   - {as: miss, state: guest.missed, where: {why: [no_onboot, no_autostart]}, on: same}
 guests: "{miss.fields.guest}"
+prevent:
+  - text: "Check that pve-guests is enabled on {node}, because a manual start of the guests does not repair their autostart"
+    on: "{node}"
+    command: "systemctl is-enabled pve-guests"
+    expect: "`enabled`. Otherwise, run `systemctl unmask pve-guests` and `systemctl enable pve-guests`."
+    where: {why: no_autostart}
 why: |
   A guest without “Start at boot” is meant to stay off, unless that option is enabled after somebody had to start the guest.
   With that option, it still stays off if the boot does not run pve-guests.service, as when that unit is disabled.

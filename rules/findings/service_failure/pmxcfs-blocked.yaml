@@ -79,6 +79,11 @@ diagnose:
     command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -r -n 200 | tac"
 avoid: []
 fix: []
+prevent:
+  - text: "Find what filled the root file system of {node}, such as backups on storage `local` without a retention limit"
+    on: "{node}"
+    command: "df -h /var/lib/pve-cluster; du -xsh /var/lib/vz/* /var/log"
+    cause: disk_full
 why: |
   The cluster configuration, the HA status and all cluster locks are stored in pmxcfs. While it is blocked, the
   configuration cannot be changed and the HA services cannot act.
