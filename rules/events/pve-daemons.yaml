@@ -215,6 +215,20 @@
         msg: 'User account has expired'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=root@pam msg=Authentication failure'
+- id: auth-server-unreachable
+  kind: auth.server_unreachable
+  says: A login failed because the node could not connect to the server of its realm, such as LDAP or Active Directory.
+  program: [pvedaemon]
+  match: 'authentication failure; rhost=\S* user=\S* msg=(?P<reason>Connection (?:refused|timed out)|No route to host|Network is unreachable|Name or service not known|Temporary failure in name resolution)\s*$'
+  storm: true
+  versions: PVE 6-9
+  source: 'proxmox/pve-common:src/PVE/LDAP.pm (ldap_connect passes on the error of the socket)'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=No route to host'
+      fields: {reason: No route to host}
+  not:
+    - 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=ldap bind failed: Invalid credentials'
 - id: auth-account-locked
   kind: auth.locked
   says: A system account was locked after several wrong passwords.
@@ -262,10 +276,10 @@
     - 'Mar 14 02:13:07 alpha pvedaemon[1501]: <ada@pve> update VM 310: resize --disk scsi0 --size +8G'
 - id: auth-ok
   kind: auth.success
-  timeline: true
+  routine: true
   says: A user authenticated successfully.
   program: [pvedaemon, pveproxy]
-  match: '<root@pam> successful auth for user ''(?P<user>[^'']+)'''
+  match: '<root@pam> successful auth for user ''(?P<user>[^'']+?(?:@(?P<realm>[^''@]+))?)'''
   storm: true
   versions: PVE 2-9
   source: 'proxmox/pve-access-control:src/PVE/API2/AccessControl.pm'
@@ -274,6 +288,7 @@
     - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> successful auth for user ''alice@pve'''
       fields:
         user: 'alice@pve'
+        realm: pve
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: no such serial device'
 - id: d-start
@@ -389,7 +404,6 @@
     - 'Mar  4 02:14:31 alpha pvedaemon[3918109]: interrupted by signal'
 - id: d-restart
   kind: service.daemon_restart
-  timeline: true
   says: A Proxmox VE daemon is restarting.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
   match: '\b(?:restarting server\s*$|send HUP to (?P<pid>\d+))'

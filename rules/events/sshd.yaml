@@ -48,3 +48,20 @@
       fields: {address: '192.0.2.12', option: AllowGroups}
   not:
     - 'Mar  4 02:14:31 alpha sshd[20417]: User backup from 192.0.2.80 not allowed because listed in DenyUsers'
+
+- id: sshd-root-password-expired
+  kind: ssh_root_expired
+  says: The password or the account of root has expired, so sshd runs no command, even after a login with a key.
+  program: [sshd, sshd-session]
+  match: '^pam_unix\(sshd:account\): (?:expired (?P<what>password) for user root |account root has expired)'
+  storm: true
+  versions: all
+  source: 'linux-pam/linux-pam:modules/pam_unix/pam_unix_acct.c'
+  severity: debug
+  samples:
+    - line: 'Mar  4 02:14:31 alpha sshd-session[1408]: pam_unix(sshd:account): expired password for user root (password aged)'
+      fields: {what: password}
+    - line: 'Mar  4 02:14:31 alpha sshd[1408]: pam_unix(sshd:account): account root has expired (account expired)'
+      fields: {}
+  not:
+    - 'Mar  4 02:14:31 alpha sshd[1408]: pam_unix(sshd:account): expired password for user rootless (password aged)'

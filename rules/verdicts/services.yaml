@@ -28,6 +28,8 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
+- kinds: [ssh_root_expired, auth.server_unreachable]
+  verdict: trouble
 - kinds: [unit.run]
   where: {name: [kdump-tools-dump, emergency, rescue]}
   verdict: depends

@@ -7,7 +7,7 @@ headline:
   says: "failed"
   since: "has been failing"
   now: "is failing"
-  because: "[[sshd on {job.fields.refused_by} refused the login of root ({job.fields.refusing_option})]]"
+  because: "[[sshd on {job.fields.refused_by} refused the login of root ({job.fields.refusing_option})]][[the {expired.fields.what} of root on {expired.node} had expired]]"
   lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network. That takes a working SSH login, and exactly one such address.]][[The run failed while it transferred {job.fields.unsent_volume} to {job.fields.peer}.]]"
 check: "Failed replication runs"
 component: replication
@@ -27,6 +27,13 @@ per: node
 merge: {within: 1h, by: [cause, recovered]}
 find:
   - {as: job, state: job.failed, where: {cause: [no_quorum, unreachable, command_failed, clock, location, configuration, busy, stated, unknown, target_stopped]}, on: same}
+  - as: expired
+    all:
+      - {event: ssh_root_expired, on: other, between: [job.start - 3s, job.start + 3s]}
+      - {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: [command_failed, unknown], refused_by: ""}, on: same, between: [job.start, job.start]}
+    optional: true
+phrases:
+  expired.fields.what: {"": account}
 jobs: "{job.fields.jobid}"
 guests: "{job.fields.sid}"
 causes:
