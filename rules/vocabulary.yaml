@@ -158,6 +158,9 @@ states:
       program table number client filter_chain base_chain owner, shown_by: web_clients}
     was_shut_off: {fields: file name number also closed_by}
     was_locked_out: {fields: account problem closed_by}
+    proxy_restarted: {}
+    proxy_without_key: {fields: file part count closed_by lapsed_at}
+    proxy_without_log: {fields: file reason2 count closed_by lapsed_at}
     locked_out: {fields: user needs purpose chain defect expected actual problem account login file number}
     quorum_forced: {fields: votes needed members}
     bearing: {fields: guests, seen_by: any}
@@ -423,6 +426,8 @@ states:
   certificate:
     expired: {fields: file subject until days, shown_by: certificate}
     unrenewed: {fields: file subject until days, shown_by: certificate}
+    unverified: {fields: file}
+    withdrawn: {fields: file closed_by}
 
   packages:
     broken: {fields: how packages died error command, shown_by: apt_history apt_term dpkg_log pveversion}

@@ -273,6 +273,8 @@ def _length_us(incident: AssessedIncident, now_us: int) -> int:
 
 def _sum_harm_s(incident: AssessedIncident, length_us: int) -> float:
     """Return the seconds that an incident cost its users. An outage, whose length may be unknown, costs a minute."""
+    if incident.view.head.rule == "certificate-withdrawn":
+        return _LEAST_HARM_S  # It may have been a test.
     rows = _rows_of_losses(incident)
     if incident.category is IncidentCategory.OUTAGE:
         # A node that takes its guests with it does not count on top of them.

@@ -38,6 +38,7 @@ from pveforensics.outages.symptoms import (
     node_tasks,
     recorded_uplinks,
     replication_runs,
+    web_proxy,
 )
 from pveforensics.outages.symptoms.backup_states import find_guest_backups, find_outdated_backups
 from pveforensics.outages.symptoms.disks_left_behind import find_disks_left_behind
@@ -58,6 +59,8 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     bridge_ports.track,
     bridge_ports.track_missing_bridges,
     hung_daemons.track,
+    web_proxy.track_certificates,
+    web_proxy.track_workers,
     cut_off_guests.track,
     detached_ports.track,
     network_restarts.track,

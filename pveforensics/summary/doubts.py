@@ -54,6 +54,7 @@ def find_doubt(index: CaseIndex) -> Opening | None:
         or _unconfirmed_uplink(index)
         or _silent_network(index)
         or _unconfirmed_web_interface(index)
+        or _unverified_certificate(index)
     )
 
 
@@ -200,6 +201,23 @@ def _unconfirmed_web_interface(index: CaseIndex) -> Opening | None:
     rows = [StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events]
     question = Sentence(f"It is unknown whether the web interface of {node} works")
     return _doubt(question, Sentence(clause, edit.action.evidence, when), timeline=rows, checks=[check])
+
+
+def _unverified_certificate(index: CaseIndex) -> Opening | None:
+    """Return a new custom certificate with which nobody is seen to have connected."""
+    new = next(
+        (each for each in index.case.history.intervals if each.qualified_state == "certificate.unverified"), None
+    )
+    if new is None or new.start is None or index.case.options.until:
+        return None
+    clause = f"pveproxy loaded the new certificate {new.fields['file']}"
+    row = StoryRow(new.start, "", "", f"{clause}.", (new.node,), evidence=new.evidence)
+    expect = "the login page. A TLS error means that the certificate or its key is unusable."
+    goal = "Check that pveproxy accepts connections, because it logs no error for a key that does not match"
+    check = Remedy(goal, "look", "curl -k https://localhost:8006", node=new.node, expect=expect)
+    title = Sentence(f"A new certificate of the web interface of {new.node} is unverified")
+    reason = Sentence(clause, new.evidence, f"{at_time(new.start)}, and no login is logged since then")
+    return _doubt(title, reason, timeline=[row], checks=[check])
 
 
 def _unrecognized_error(index: CaseIndex, errors: Sequence[Event]) -> Opening | None:

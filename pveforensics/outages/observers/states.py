@@ -39,6 +39,7 @@ _LOSSES = {
     "bridge.silent": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", is_inferred=True),
     "card.gap": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", is_inferred=True),
     "ceph.stalled": _Loss(Aspect.IO, Effect.HUNG, "ids"),
+    "certificate.withdrawn": _Loss(Aspect.WEB, Effect.FAILING, is_inferred=True),
     "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.disconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
@@ -89,6 +90,8 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
             case "service", "stalled" if name in SERVICES_OF_WEB_INTERFACE:
                 yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
+            case "node", "proxy_restarted" if state.start:
+                yield worked(Capability(Aspect.WEB, node=state.node), state.start, state.evidence)
             case "card", "gap" if state.fields["cuts_node"]:
                 yield from _of_gap(state)
             case "filesystem", "damaged":

@@ -20,7 +20,7 @@ per: node
 merge: 10m
 breaks: "web@{node}"
 find:
-  - {as: error, event: service.proxy_error, where: {file: {not: ""}}, on: same}
+  - {as: error, state: node.proxy_without_log, on: same}
 diagnose:
   - text: "Check the owner of the log and the free space of its file system"
     on: "{node}"

@@ -21,10 +21,11 @@ per: node
 merge: 10m
 breaks: "web@{node}"
 find:
-  - {as: error, event: service.proxy_certificate, on: same}
-  - {as: setup, absence: {event: task.end, where: {type: [clustercreate, clusterjoin], status: OK}, on: same, between: [error.end - 30s, error.start + 5m]}, coverage: best_effort}
+  - {as: error, state: node.proxy_without_key, on: same}
+  - {as: last, event: service.proxy_certificate, on: same, between: [error.start, error.end], pick: last}
+  - {as: setup, absence: {event: task.end, where: {type: [clustercreate, clusterjoin], status: OK}, on: same, between: [last.end - 30s, error.start + 5m]}, coverage: best_effort}
   # The certificate is in /etc/pve, so it is unavailable for as long as pve-cluster is down.
-  - {as: pmxcfs, state: service.down, where: {unit: pve-cluster}, on: same, between: [error.end, error.end], optional: true}
+  - {as: pmxcfs, state: service.down, where: {unit: pve-cluster}, on: same, between: [last.end, last.end], optional: true}
 end: pmxcfs.end
 diagnose:
   - text: "Check that pve-cluster is running and that the certificate and key exist"
