@@ -6,9 +6,10 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of, bound_of_span, bound_so_far
 from pveforensics.model import Interval, OutageRow, RowEdge
 from pveforensics.sources.logs.coverage import HOLE_US
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE, Instant, Meaning
 
 _BOOT_US = 5 * MINUTE
 """The services of a node write their first lines within this time of its boot."""
@@ -80,3 +81,18 @@ def _with_doubt(row: OutageRow, bound: str) -> OutageRow:
     is_only_growing = row.ongoing and row.bound == "at_least" and row.start_bound != "latest"
     is_contrary = row.bound in ("at_least", "at_most") and row.bound != bound and not is_only_growing
     return replace(row, duration_s=None, bound="exact") if is_contrary else replace(row, bound=bound)
+
+
+def with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant | None) -> OutageRow:
+    """Return a row with its edges and its duration. That of an ongoing one counts up to the end of the logs."""
+    row = replace(row, start=start, start_bound=bound_of(start.meaning), end=end, ongoing=end is None)
+    if end is None:
+        # The time since a command output would only measure the rest of the collection.
+        so_far_s = index.end.seconds_since(start) if index.end and start.meaning is not Meaning.OUTPUT else 0
+        return replace(row, duration_s=so_far_s, bound=bound_so_far(row.start_bound)) if so_far_s > 0 else row
+    row = replace(row, end_bound=bound_of(end.meaning))
+    seconds = end.seconds_since(start)
+    bound = bound_of_span(start, end)
+    # The lines of a single failure span some milliseconds, which say nothing about how long it lasted.
+    is_known = seconds >= 1 if bound == "at_least" else seconds > 0
+    return replace(row, duration_s=seconds, bound=bound) if is_known else row

@@ -11,11 +11,11 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import prove_row
-from pveforensics.incidents.durations import bound_of, bound_of_span, bound_so_far
-from pveforensics.incidents.edges import bound_edges
+from pveforensics.incidents.edges import bound_edges, with_times
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
 from pveforensics.incidents.impact.overlaps import list_free_parts
+from pveforensics.incidents.impact.web_rows import join_web_rows
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
@@ -97,6 +97,7 @@ def tabulate_outages(index: CaseIndex, views: Sequence[IncidentView], downtimes:
     rows += _with_shared_losses(_planned_rows(index, owners), rows)
     by_subject = group_by_key((row.subject, row) for row in rows)
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
+    rows = join_web_rows(index, rows)
     known = (row for row in downtimes if row.effect != "unknown")
     rows += (replace(row, incident=row.incident or owners.get(row.facts.finding)) for row in known)
     rows = _mark_close_bounds([replace(row, proof=prove_row(index, row)) for row in rows])
@@ -169,11 +170,11 @@ def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> l
     has_result = any(failure.at.us == until_us for failure in outage.failures)
     # A hung task logs nothing when somebody stops it, so the end of its boot is only the latest time.
     ended = Instant(until_us, meaning=Meaning.ITSELF if has_result else Meaning.DETECTED)
-    hung = _with_times(index, row, hang.at, ended)
+    hung = with_times(index, row, hang.at, ended)
     if row.end_us <= until_us + SECOND:
         return [hung]
     failed = replace(row, effect=Effect.FAILING.value, condition="", basis="logged" if has_result else row.basis)
-    return [hung, _with_times(index, failed, ended, row.end)]
+    return [hung, with_times(index, failed, ended, row.end)]
 
 
 def _as_reported(index: CaseIndex, outage: Outage, row: OutageRow) -> OutageRow:
@@ -220,7 +221,7 @@ def _rows_of_collected_state(index: CaseIndex, owners: Mapping[str, str]) -> Ite
             )
             row = replace(row, incident=owners.get(failure.id))
             since = first_seen(index, failure)
-            yield _with_times(index, row, since, None) if since else row
+            yield with_times(index, row, since, None) if since else row
 
 
 def _stopped_services(failure: Finding) -> Iterator[Capability]:
@@ -254,7 +255,7 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
     )
     end = None if is_ongoing else outage.end or _last_known(index, outage)
     is_lock = outage.capability.aspect is Aspect.UNLOCKED
-    return _with_times(index, row, _start_of_lock(index, resource.name, first.at) if is_lock else first.at, end)
+    return with_times(index, row, _start_of_lock(index, resource.name, first.at) if is_lock else first.at, end)
 
 
 def _name_of_guest(index: CaseIndex, resource: Resource) -> str:
@@ -282,21 +283,6 @@ def _start_of_lock(index: CaseIndex, guest: str, noticed: Instant) -> Instant:
     return noticed.meant_as(Meaning.DETECTED) if noticed.meaning is Meaning.ITSELF else noticed
 
 
-def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant | None) -> OutageRow:
-    """Return a row with its edges and its duration. That of an ongoing one counts up to the end of the logs."""
-    row = replace(row, start=start, start_bound=bound_of(start.meaning), end=end, ongoing=end is None)
-    if end is None:
-        # The time since a command output would only measure the rest of the collection.
-        so_far_s = index.end.seconds_since(start) if index.end and start.meaning is not Meaning.OUTPUT else 0
-        return replace(row, duration_s=so_far_s, bound=bound_so_far(row.start_bound)) if so_far_s > 0 else row
-    row = replace(row, end_bound=bound_of(end.meaning))
-    seconds = end.seconds_since(start)
-    bound = bound_of_span(start, end)
-    # The lines of a single failure span some milliseconds, which say nothing about how long it lasted.
-    is_known = seconds >= 1 if bound == "at_least" else seconds > 0
-    return replace(row, duration_s=seconds, bound=bound) if is_known else row
-
-
 def _join_overlaps(index: CaseIndex, rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
     """Yield one row where several capabilities of a subject were out at once. A node has one for each effect."""
     keyed = (((row.subject, row.effect if row.subject.startswith("node:") else ""), row) for row in rows)
@@ -304,7 +290,7 @@ def _join_overlaps(index: CaseIndex, rows: Iterable[OutageRow]) -> Iterator[Outa
         current, *later = sorted(alike, key=lambda row: row.start.us if row.start else 0)
         for row in later:
             if current.start and _prolongs_outage_of_services(row, current):
-                current = _with_times(index, current, current.start, row.end)
+                current = with_times(index, current, current.start, row.end)
             elif not _is_within(row, current):
                 yield current
                 current = row
@@ -330,7 +316,7 @@ def _one_state_at_a_time(index: CaseIndex, rows: Sequence[OutageRow]) -> Iterato
         for part in list_free_parts(row, taken, _RESTART_S):
             if part is row or not _is_link_setup(part, rows):
                 taken.add(part)
-                yield part if part is row or part.start is None else _with_times(index, part, part.start, part.end)
+                yield part if part is row or part.start is None else with_times(index, part, part.start, part.end)
 
 
 def _is_link_setup(part: OutageRow, rows: Sequence[OutageRow]) -> bool:
@@ -377,7 +363,7 @@ def _until_quorum(index: CaseIndex, node: str, stop: OutageRow) -> OutageRow:
         return stop
     for wait in index.intervals(f"node:{node}", "inquorate"):
         if wait.start and wait.end and wait.start.us <= stop.end.us < wait.end.us:
-            return _with_times(index, stop, stop.start, wait.end)
+            return with_times(index, stop, stop.start, wait.end)
     return stop
 
 
@@ -407,7 +393,7 @@ def _planned_row(
     row = OutageRow(subject, Effect.DOWN.value, basis="logged", incident=owners.get(request), evidence=first.evidence)
     row = replace(row, planned=not is_of_repair, during_repair=is_of_repair)
     is_cut_short = (node, start.us) in index.ends_of_logs_with_guests
-    yield _with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
+    yield with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
 
 
 def _is_noticed_at_once(outage: Outage) -> bool:

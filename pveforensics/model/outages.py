@@ -18,7 +18,7 @@ RELAPSE_US = 90 * SECOND
 NEARBY_US = HOUR
 """A reader can mistake another outage within this time for part of the one that is reported, so it is mentioned."""
 
-_RESTART_US = 3 * MINUTE
+RESTART_US = 3 * MINUTE
 """systemd allows a unit 90 seconds to stop, and as many to start."""
 
 LONGEST_RETRY_US = 30 * MINUTE
@@ -430,7 +430,7 @@ class Outages(Struct, frozen=True):
             return self.first_success(failure.capability, failure.last_us, (SeenIn.OUTPUT,))
         proof = self.first_success(failure.capability, failure.last_us, sources)
         restart = self.first_success(failure.capability, failure.last_us, (SeenIn.RESTART,))
-        if proof and restart and restart.at.us <= min(proof.at.us, failure.last_us + _RESTART_US):
+        if proof and restart and restart.at.us <= min(proof.at.us, failure.last_us + RESTART_US):
             return restart
         return proof
 

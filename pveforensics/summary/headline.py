@@ -25,7 +25,7 @@ from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
+from pveforensics.incidents.totals import as_estimate, join_restarts, sum_by_subject, sum_rows
 from pveforensics.model import LIKELY, Course, Evidence, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.hedges import hedge
@@ -33,6 +33,7 @@ from pveforensics.model.incidents import FateGroup, GuestFate
 from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
+from pveforensics.setup.service_table import PROXY
 from pveforensics.summary.citations import MOST_COUNTED, first_lines, join_proofs, lines_of_reason, lines_of_subjects
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
@@ -40,7 +41,12 @@ from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.sentences import Sentence
 from pveforensics.summary.sequence.remarks import word_reason
 from pveforensics.summary.tickets.headline import state_tickets
-from pveforensics.summary.total_words import describe_guests, has_stated_duration
+from pveforensics.summary.total_words import (
+    date_lasting_failure,
+    date_past_failure,
+    describe_guests,
+    has_stated_duration,
+)
 from pveforensics.summary.triggers import action_as_reason, suspected_action
 from pveforensics.timebase import MINUTE
 
@@ -62,6 +68,10 @@ _FATES = {
     GuestFate.KEPT_RUNNING: "{guests} kept running on {nodes}",
     GuestFate.NO_STOP_LOGGED: "No stop is logged for {guests} on {nodes}",
     GuestFate.IN_DOUBT: "No stop is logged for {guests} on {nodes}, but it is unknown whether {they} kept working",
+}
+_LOSSES_OF_WEB_INTERFACE = {
+    True: ("The web interface was down", "The web interface has been down"),
+    False: ("Logins to the web interface were impossible", "Logins to the web interface have been impossible"),
 }
 _Rows = Sequence[OutageRow]
 _SAME_LENGTH = 0.1
@@ -109,6 +119,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: _Rows) -
             *_state_lost_writes(logs, incident),
             *failures,
             *on_guests,
+            *_state_web_interface(incident, rows),
             *_state_second_starts(incident),
             *_state_losses_of_quorum(logs, incident),
             *(_state_threat(logs, incident) or _state_detail(incident, main)),
@@ -198,10 +209,25 @@ def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
         return failure.rule, failure.nodes, failure.headline.says, failure.end is None
 
     named = {failure.headline.subject for failure in incident.view.group}
-    alike = (other for other in incident.view.problems if course_of(other) == course_of(head))
+    # What failed only for lack of the main subject is no second case.
+    independent = (other for other in incident.view.problems if head.id not in incident.view.causes_of[other.id])
+    alike = (other for other in independent if course_of(other) == course_of(head))
     if others := {other.headline.subject: other for other in alike if other.headline.subject not in named}:
         lines = [line for name in sorted(others) for line in lines_of([others[name]])[:1]]
         yield Sentence(f"The same happened to {join_names(sorted(others), _MOST_NAMES)}", further_lines=lines)
+
+
+def _state_web_interface(incident: AssessedIncident, rows: _Rows) -> Iterator[Sentence]:
+    """Yield what users lost with a service, unless the title is about the web interface itself."""
+    head = incident.view.head
+    is_of_daemon = head.rule == "perl-modules-broken" or (head.is_about("service") and head.subject_name != PROXY)
+    if not is_of_daemon or not any(row.kind == "service" and row.effect == "down" for row in rows):
+        return
+    totals = sum_by_subject(row for row in join_restarts(rows) if row.kind == "web" and not row.planned)
+    for total in totals[:1] if len(totals) == 1 else ():
+        past, lasting = _LOSSES_OF_WEB_INTERFACE[total.last.effect == "down"]
+        when = date_lasting_failure(total) if total.last.ongoing else date_past_failure(total)
+        yield Sentence(lasting if total.last.ongoing else past, total.last.proof, when)
 
 
 def _state_losses_of_quorum(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:

@@ -26,6 +26,8 @@ from support.checks.case_facts import fields_of, guests_out, leading_incident, l
 from support.checks.invariants import find_contradictions
 from support.shared_cases import recording_case
 
+from pveforensics.model.outages import Capability
+
 VM = "name: {}\nmemory: 512\nscsi0: thin:vm-{}-disk-0,size=8G\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n"
 BASIC_TARGET = "systemd[1]: Reached target basic.target - Basic System."
 HALT = "systemd[1]: Reached target emergency.target - Emergency Mode."
@@ -45,8 +47,6 @@ def checked(*lines, files=()):
 @pytest.mark.parametrize(
     ("name", "subject", "expected"),
     [
-        ("ordering-cycle", "service:pve-guests@vega", ("16:42:18", "16:47:00")),
-        ("too-few-nodes", "service:pve-guests@pve-b", ("16:09:15", "16:15:27")),
         ("tag-on-portless-bridge", "vm:305", ("16:37:14", "16:44:18")),
         ("emergency-mode", "node:kauri", ("10:32:49", "18:17:34")),
         ("emergency-mode-during", "node:kauri", ("10:32:49", None)),
@@ -55,6 +55,15 @@ def checked(*lines, files=()):
 def test_a_recorded_outage_ends_when_it_was_measured_to(name, subject, expected):
     rows = (row for row in recording_case(name).outages if row.subject == subject and not row.planned)
     assert [(time_of_day(row.start), time_of_day(row.end)) for row in rows] == [expected]
+
+
+@pytest.mark.parametrize(
+    ("name", "node", "expected"),
+    [("ordering-cycle", "vega", ("16:42:18", "16:47:00")), ("too-few-nodes", "pve-b", ("16:09:15", "16:15:27"))],
+)
+def test_a_failed_autostart_ends_when_it_was_measured_to(name, node, expected):
+    outages = recording_case(name).history.outages.observed[Capability.parse(f"service:pve-guests@{node}")]
+    assert [(time_of_day(outage.failures[0].at), time_of_day(outage.end)) for outage in outages] == [expected]
 
 
 def test_a_unit_that_stays_failed_does_not_hide_a_later_loss_of_quorum():

@@ -69,5 +69,6 @@ def test_stopped_pmxcfs_is_down_until_it_serves_its_clients(unit_starts_at, back
 
 
 def test_clients_that_are_refused_during_the_start_of_pmxcfs_add_no_second_phase():
-    (row,) = leading_rows(recording_case("pmxcfs-stopped-with-sudo"))
-    assert (row.effect, round(row.duration_s)) == ("down", 95)
+    rows = leading_rows(recording_case("pmxcfs-stopped-with-sudo"))
+    phases = [(row.kind, row.effect, round(row.duration_s)) for row in rows]
+    assert sorted(phases) == [("service", "down", 95), ("web", "failing", 95)]
