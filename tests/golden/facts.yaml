@@ -2319,11 +2319,11 @@ replication.storage-restricted-to-source:
 services.access-log-owned-by-root-after:
   lead: proxy-without-access-log node:pve1 2026-12-29T00:00:32
   periods:
-  - web:pve1 failing (2026-12-29T00:00:32, 2026-12-29T00:09:59)
+  - web:pve1 failing (2026-12-29T00:00:32, 2026-12-29T00:09:58)
   cause: proxy-without-access-log node:pve1 stated
   fix:
   - fix 2026-12-29T00:08:36 root
-  status: recovered 2026-12-29T00:09:59
+  status: recovered 2026-12-29T00:09:58
   status_of_bundle: recovered
 services.access-log-owned-by-root-during:
   lead: services-blocked service:pveproxy@pve1 2026-12-29T00:00:32
@@ -2343,16 +2343,12 @@ services.config-db-duplicate-after:
   - vm:100 down planned (2026-12-28T23:46:59, 2026-12-28T23:54:20)
   - node:pve1 down planned (2026-12-28T23:47:47, 2026-12-28T23:54:13)
   - service:pve-cluster@pve1 down (2026-12-28T23:54:20, 2026-12-29T00:02:07)
+  - web:pve1 down (2026-12-28T23:54:20, 2026-12-29T00:02:52)
   - ct:200 down (2026-12-28T23:54:20, 2026-12-29T00:04:57)
   - ct:201 down (2026-12-28T23:54:20, 2026-12-29T00:05:29)
   - ct:202 down (2026-12-28T23:54:20, 2026-12-29T00:06:09)
   - vm:100 down (2026-12-28T23:54:20, 2026-12-29T00:04:05)
   - vm:101 down (2026-12-28T23:54:20, 2026-12-29T00:04:28)
-  - service:pvestatd@pve1 down (2026-12-28T23:54:52, 2026-12-29T00:02:18)
-  - service:pve-firewall@pve1 down (2026-12-28T23:54:54, 2026-12-29T00:02:18)
-  - service:pve-ha-crm@pve1 down (2026-12-28T23:55:38, 2026-12-29T00:02:48)
-  - web:pve1 failing (2026-12-28T23:55:57, 2026-12-29T00:02:52)
-  - service:pve-ha-lrm@pve1 down (2026-12-28T23:56:32, 2026-12-29T00:03:14)
   - service:pve-guests@pve1 down (2026-12-28T23:57:05, 2026-12-29T00:06:10)
   - service:pvescheduler@pve1 down (2026-12-28T23:57:37, 2026-12-29T00:06:31)
   - node:pve1 down (2026-12-29T00:01:55, 2026-12-29T00:02:04)
@@ -2370,18 +2366,12 @@ services.config-db-duplicate-during:
   - vm:100 down planned (2026-12-28T23:46:59, 2026-12-28T23:54:20)
   - node:pve1 down planned (2026-12-28T23:47:47, 2026-12-28T23:54:13)
   - service:pve-cluster@pve1 down (2026-12-28T23:54:20, ongoing)
+  - web:pve1 down (2026-12-28T23:54:20, ongoing)
   - ct:200 down (2026-12-28T23:54:20, ongoing)
   - ct:201 down (2026-12-28T23:54:20, ongoing)
   - ct:202 down (2026-12-28T23:54:20, ongoing)
   - vm:100 down (2026-12-28T23:54:20, ongoing)
   - vm:101 down (2026-12-28T23:54:20, ongoing)
-  - service:pvestatd@pve1 down (2026-12-28T23:54:52, ongoing)
-  - service:pve-firewall@pve1 down (2026-12-28T23:54:54, ongoing)
-  - service:pve-ha-crm@pve1 down (2026-12-28T23:55:38, ongoing)
-  - web:pve1 failing (2026-12-28T23:55:57, ongoing)
-  - service:pve-ha-lrm@pve1 down (2026-12-28T23:56:32, ongoing)
-  - service:pve-guests@pve1 down (2026-12-28T23:57:05, ongoing)
-  - service:pvescheduler@pve1 down (2026-12-28T23:57:37, ongoing)
   cause: daemon-start-limit service:pve-cluster@pve1 stated
   status: ongoing
   status_of_bundle: ongoing
@@ -2398,15 +2388,12 @@ services.hostname-on-loopback:
   - storage:qnap@larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:25)
   - storage:qnap-dump@larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:34)
   - service:pve-cluster@larch down (2027-01-02T02:09:06, 2027-01-02T02:13:56)
+  - web:larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:28)
   - ct:250 down (2027-01-02T02:09:06, 2027-01-02T02:14:36)
   - ct:251 down (2027-01-02T02:09:06, 2027-01-02T02:14:55)
   - vm:140 down (2027-01-02T02:09:06, 2027-01-02T02:14:25)
   - vm:141 down (2027-01-02T02:09:06, 2027-01-02T02:14:30)
   - vm:142 down (2027-01-02T02:09:06, 2027-01-02T02:14:34)
-  - service:pvestatd@larch down (2027-01-02T02:09:20, 2027-01-02T02:14:04)
-  - service:pve-firewall@larch down (2027-01-02T02:09:23, 2027-01-02T02:14:03)
-  - service:pve-ha-crm@larch down (2027-01-02T02:09:41, 2027-01-02T02:14:10)
-  - web:larch failing (2027-01-02T02:09:47, by 2027-01-02T02:14:28)
   - node:larch down (2027-01-02T02:10:29, 2027-01-02T02:13:51)
   cause: daemon-start-limit service:pve-cluster@larch stated
   status: recovered 2027-01-02T02:14:55
@@ -2422,18 +2409,12 @@ services.hostname-overwritten:
   - vm:140 down planned (2027-01-02T02:25:57, 2027-01-02T02:27:53)
   - node:larch down planned (2027-01-02T02:26:00, 2027-01-02T02:27:52)
   - service:pve-cluster@larch down (2027-01-02T02:27:53, 2027-01-02T02:32:23)
+  - web:larch down (2027-01-02T02:27:53, 2027-01-02T02:32:29)
   - ct:250 down (2027-01-02T02:27:53, 2027-01-02T02:32:45)
   - ct:251 down (2027-01-02T02:27:53, 2027-01-02T02:32:56)
   - vm:140 down (2027-01-02T02:27:53, 2027-01-02T02:32:36)
   - vm:141 down (2027-01-02T02:27:53, 2027-01-02T02:32:40)
   - vm:142 down (2027-01-02T02:27:53, 2027-01-02T02:32:44)
-  - service:pvestatd@larch down (2027-01-02T02:27:57, 2027-01-02T02:32:25)
-  - service:pve-firewall@larch down (2027-01-02T02:27:57, 2027-01-02T02:32:25)
-  - service:pve-ha-crm@larch down (2027-01-02T02:28:00, 2027-01-02T02:32:28)
-  - web:larch failing (2027-01-02T02:28:03, 2027-01-02T02:32:29)
-  - service:pve-ha-lrm@larch down (2027-01-02T02:28:06, 2027-01-02T02:32:31)
-  - service:pve-guests@larch down (2027-01-02T02:28:08, 2027-01-02T02:32:56)
-  - service:pvescheduler@larch down (2027-01-02T02:28:11, 2027-01-02T02:32:57)
   - node:larch down (2027-01-02T02:30:29, 2027-01-02T02:32:20)
   cause: daemon-crashed service:pve-cluster@larch stated
   fix:
@@ -2450,17 +2431,11 @@ services.hosts-entry-corrected-by-reboot:
   - vm:100 down planned (2026-12-29T17:10:49, 2026-12-29T17:11:19)
   - node:pve1 down planned (2026-12-29T17:11:08, 2026-12-29T17:11:16)
   - service:pve-cluster@pve1 down (2026-12-29T17:11:19, 2026-12-29T17:13:33)
+  - web:pve1 down (2026-12-29T17:11:19, 2026-12-29T17:13:49)
   - ct:200 down (2026-12-29T17:11:19, 2026-12-29T17:14:17)
   - ct:201 down (2026-12-29T17:11:19, 2026-12-29T17:14:21)
   - vm:100 down (2026-12-29T17:11:19, 2026-12-29T17:14:03)
   - vm:101 down (2026-12-29T17:11:19, 2026-12-29T17:14:08)
-  - service:pve-firewall@pve1 down (2026-12-29T17:11:25, 2026-12-29T17:13:39)
-  - service:pvestatd@pve1 down (2026-12-29T17:11:25, 2026-12-29T17:13:39)
-  - service:pve-ha-crm@pve1 down (2026-12-29T17:11:31, 2026-12-29T17:13:47)
-  - web:pve1 failing (2026-12-29T17:11:33, 2026-12-29T17:13:49)
-  - service:pve-ha-lrm@pve1 down (2026-12-29T17:11:37, 2026-12-29T17:13:53)
-  - service:pve-guests@pve1 down (2026-12-29T17:11:42, 2026-12-29T17:14:21)
-  - service:pvescheduler@pve1 down (2026-12-29T17:11:46, 2026-12-29T17:14:22)
   - node:pve1 down (2026-12-29T17:13:21, 2026-12-29T17:13:29)
   cause: daemon-start-limit service:pve-cluster@pve1 stated
   fix:
@@ -2477,17 +2452,13 @@ services.hosts-entry-restored:
   - vm:100 down planned (2026-12-29T16:08:08, 2026-12-29T16:08:49)
   - node:pve1 down planned (2026-12-29T16:08:38, 2026-12-29T16:08:46)
   - service:pve-cluster@pve1 down (2026-12-29T16:08:49, 2026-12-29T16:09:58)
+  - web:pve1 down (2026-12-29T16:08:49, 2026-12-29T16:09:58)
   - ct:200 down (2026-12-29T16:08:49, 2026-12-29T16:10:32)
   - ct:201 down (2026-12-29T16:08:49, 2026-12-29T16:10:39)
   - vm:100 down (2026-12-29T16:08:49, 2026-12-29T16:10:19)
   - vm:101 down (2026-12-29T16:08:49, 2026-12-29T16:10:25)
-  - service:pve-firewall@pve1 down (2026-12-29T16:08:54, 2026-12-29T16:10:03)
-  - service:pvestatd@pve1 down (2026-12-29T16:08:55, 2026-12-29T16:10:03)
   - service:pve-ha-crm@pve1 down (2026-12-29T16:09:01, ongoing)
-  - web:pve1 failing (2026-12-29T16:09:05, 2026-12-29T16:09:58)
   - service:pve-ha-lrm@pve1 down (2026-12-29T16:09:10, ongoing)
-  - service:pve-guests@pve1 down (2026-12-29T16:09:19, 2026-12-29T16:10:39)
-  - service:pvescheduler@pve1 down (2026-12-29T16:09:28, 2026-12-29T16:10:05)
   cause: daemon-start-limit service:pve-cluster@pve1 stated
   fix:
   - likely_fix 2026-12-29T16:09:57
@@ -2504,20 +2475,16 @@ services.loopback-node-name:
   - vm:101 down planned (2026-12-28T20:15:37, 2026-12-28T20:15:55)
   - vm:100 down planned (2026-12-28T20:15:39, 2026-12-28T20:15:55)
   - service:pve-cluster@pve1 down (2026-12-28T20:15:55, ongoing)
+  - web:pve1 failing (2026-12-28T20:15:55, ongoing)
   - ct:200 down (2026-12-28T20:15:55, ongoing)
   - ct:201 down (2026-12-28T20:15:55, ongoing)
   - ct:202 down (2026-12-28T20:15:55, ongoing)
   - vm:100 down (2026-12-28T20:15:55, ongoing)
   - vm:101 down (2026-12-28T20:15:55, ongoing)
   - vm:102 down (2026-12-28T20:15:55, ongoing)
-  - service:pvestatd@pve1 down (2026-12-28T20:15:57, ongoing)
-  - service:pve-firewall@pve1 down (2026-12-28T20:15:57, ongoing)
-  - service:pve-ha-crm@pve1 down (2026-12-28T20:15:58, ongoing)
-  - web:pve1 failing (2026-12-28T20:15:59, ongoing)
-  - service:pve-ha-lrm@pve1 down (2026-12-28T20:16:00, ongoing)
-  - service:pve-guests@pve1 down (2026-12-28T20:16:01, ongoing)
-  - service:pvescheduler@pve1 down (2026-12-28T20:16:02, ongoing)
   cause: daemon-start-limit service:pve-cluster@pve1 stated
+  trigger:
+  - trigger 2026-12-28T20:15:20
   status: ongoing
   status_of_bundle: ongoing
 services.ordering-cycle:
@@ -2528,13 +2495,9 @@ services.ordering-cycle:
   - ct:2001 down planned (2027-01-01T16:39:40, 2027-01-01T16:41:45)
   - node:vega down planned (2027-01-01T16:40:41, 2027-01-01T16:41:22)
   - service:pve-cluster@vega down (2027-01-01T16:41:45, 2027-01-01T16:46:26)
+  - web:vega down (2027-01-01T16:41:45, 2027-01-01T16:46:26)
   - ct:2001 down (2027-01-01T16:41:45, 2027-01-01T16:46:52)
   - ct:2003 down (2027-01-01T16:41:45, 2027-01-01T16:47:00)
-  - service:pvestatd@vega down (2027-01-01T16:41:45, 2027-01-01T16:46:32)
-  - service:pve-firewall@vega down (2027-01-01T16:41:52, 2027-01-01T16:46:31)
-  - web:vega failing (2027-01-01T16:42:07, 2027-01-01T16:46:26)
-  - service:pve-guests@vega down (2027-01-01T16:42:18, 2027-01-01T16:47:00)
-  - service:pvescheduler@vega down (2027-01-01T16:42:21, 2027-01-01T16:46:33)
   cause: ordering-cycle service:pve-cluster@vega stated
   status: recovered 2027-01-01T16:47:00
   status_of_bundle: ongoing
@@ -2542,6 +2505,7 @@ services.perl-module-reinstalled:
   lead: perl-modules-broken node:pve1 2026-12-28T20:13:03
   periods:
   - service:pveproxy@pve1 down (2026-12-28T20:13:03, 2026-12-28T20:14:10)
+  - web:pve1 down (2026-12-28T20:13:03, 2026-12-28T20:14:10)
   cause: perl-modules-broken node:pve1 stated
   fix:
   - likely_fix 2026-12-28T20:14:07
@@ -2561,19 +2525,13 @@ services.pmxcfs-hosts-entry:
   - storage:asustor-vm@kauri down (2027-01-01T06:39:22, by 2027-01-01T06:41:48)
   - storage:asustor-dump@kauri down (2027-01-01T06:39:22, by 2027-01-01T06:42:13)
   - service:pve-cluster@kauri down (2027-01-01T06:39:22, 2027-01-01T06:41:42)
+  - web:kauri down (2027-01-01T06:39:22, 2027-01-01T06:41:44)
   - ct:241 down (2027-01-01T06:39:22, 2027-01-01T06:41:58)
   - ct:244 down (2027-01-01T06:39:22, 2027-01-01T06:42:08)
   - ct:248 down (2027-01-01T06:39:22, 2027-01-01T06:43:40)
   - vm:132 down (2027-01-01T06:39:22, 2027-01-01T06:41:48)
   - vm:134 down (2027-01-01T06:39:22, 2027-01-01T06:41:51)
   - vm:137 down (2027-01-01T06:39:22, 2027-01-01T06:41:56)
-  - service:pvestatd@kauri down (2027-01-01T06:39:23, 2027-01-01T06:41:43)
-  - service:pve-firewall@kauri down (2027-01-01T06:39:23, 2027-01-01T06:41:44)
-  - service:pve-ha-crm@kauri down (2027-01-01T06:39:24, 2027-01-01T06:41:43)
-  - web:kauri failing (2027-01-01T06:39:24, 2027-01-01T06:41:44)
-  - service:pve-ha-lrm@kauri down (2027-01-01T06:39:24, 2027-01-01T06:41:44)
-  - service:pve-guests@kauri down (2027-01-01T06:39:25, 2027-01-01T06:42:08)
-  - service:pvescheduler@kauri down (2027-01-01T06:39:25, 2027-01-01T06:42:09)
   - node:kauri down (2027-01-01T06:41:14, 2027-01-01T06:41:35)
   cause: daemon-start-limit service:pve-cluster@kauri stated
   status: recovered 2027-01-01T06:43:40
@@ -2591,18 +2549,12 @@ services.pmxcfs-hosts-entry-twice:
   - storage:filer@banyan down (2026-12-31T10:29:04, by 2026-12-31T10:38:35)
   - storage:dumps@banyan down (2026-12-31T10:29:04, by 2026-12-31T10:38:59)
   - service:pve-cluster@banyan down (2026-12-31T10:29:04, 2026-12-31T10:38:28)
+  - web:banyan down (2026-12-31T10:29:04, 2026-12-31T10:38:30)
   - ct:1201 down (2026-12-31T10:29:04, 2026-12-31T10:38:44)
   - ct:1202 down (2026-12-31T10:29:04, 2026-12-31T10:38:50)
   - vm:1101 down (2026-12-31T10:29:04, 2026-12-31T10:38:35)
   - vm:1102 down (2026-12-31T10:29:04, 2026-12-31T10:38:37)
   - vm:1103 down (2026-12-31T10:29:04, 2026-12-31T10:38:41)
-  - service:pvestatd@banyan down (2026-12-31T10:29:04, 2026-12-31T10:38:29)
-  - service:pve-firewall@banyan down (2026-12-31T10:29:05, 2026-12-31T10:38:29)
-  - service:pve-ha-crm@banyan down (2026-12-31T10:29:05, 2026-12-31T10:38:30)
-  - web:banyan failing (2026-12-31T10:29:05, 2026-12-31T10:38:30)
-  - service:pve-ha-lrm@banyan down (2026-12-31T10:29:05, 2026-12-31T10:38:31)
-  - service:pve-guests@banyan down (2026-12-31T10:29:05, 2026-12-31T10:38:50)
-  - service:pvescheduler@banyan down (2026-12-31T10:29:05, 2026-12-31T10:38:50)
   - node:banyan down (2026-12-31T10:34:32, 2026-12-31T10:37:50)
   - node:banyan down (2026-12-31T10:38:10, 2026-12-31T10:38:26)
   - ct:1202 down planned (2026-12-31T10:41:26, 2026-12-31T10:42:12)
@@ -2614,20 +2566,16 @@ services.pmxcfs-hosts-entry-twice:
   - storage:filer@banyan down (2026-12-31T10:42:12, by 2026-12-31T10:47:07)
   - storage:dumps@banyan down (2026-12-31T10:42:12, by 2026-12-31T10:47:35)
   - service:pve-cluster@banyan down (2026-12-31T10:42:12, 2026-12-31T10:47:04)
+  - web:banyan down (2026-12-31T10:42:12, by 2026-12-31T10:47:18)
   - ct:1201 down (2026-12-31T10:42:12, 2026-12-31T10:47:18)
   - ct:1202 down (2026-12-31T10:42:12, 2026-12-31T10:47:41)
   - vm:1101 down (2026-12-31T10:42:12, 2026-12-31T10:47:07)
   - vm:1102 down (2026-12-31T10:42:12, 2026-12-31T10:47:11)
   - vm:1103 down (2026-12-31T10:42:12, 2026-12-31T10:47:15)
-  - service:pvestatd@banyan down (2026-12-31T10:42:13, 2026-12-31T10:47:05)
-  - service:pve-firewall@banyan down (2026-12-31T10:42:13, 2026-12-31T10:47:05)
-  - service:pve-ha-crm@banyan down (2026-12-31T10:42:15, 2026-12-31T10:47:05)
-  - web:banyan failing (2026-12-31T10:42:17, by 2026-12-31T10:47:18)
-  - service:pve-ha-lrm@banyan down (2026-12-31T10:42:18, 2026-12-31T10:47:05)
-  - service:pve-guests@banyan down (2026-12-31T10:42:19, 2026-12-31T10:47:41)
-  - service:pvescheduler@banyan down (2026-12-31T10:42:20, 2026-12-31T10:47:41)
   - node:banyan down (2026-12-31T10:43:47, 2026-12-31T10:47:03)
   cause: daemon-start-limit service:pve-cluster@banyan stated
+  trigger:
+  - trigger 2026-12-31T10:27:54 meera
   status: recovered 2026-12-31T10:47:41
   status_of_bundle: ongoing
 services.pmxcfs-not-started-at-boot:
@@ -2638,16 +2586,10 @@ services.pmxcfs-not-started-at-boot:
   - vm:101 down planned (2026-12-29T13:51:48, 2026-12-29T13:52:11)
   - node:pve3 down planned (2026-12-29T13:52:04, 2026-12-29T13:52:10)
   - service:pve-cluster@pve3 down (2026-12-29T13:52:11, 2026-12-29T13:53:44)
+  - web:pve3 down (2026-12-29T13:52:11, 2026-12-29T13:53:44)
   - ct:202 down (2026-12-29T13:52:11, 2026-12-29T13:53:55)
   - vm:101 down (2026-12-29T13:52:11, 2026-12-29T13:53:52)
-  - service:pve-firewall@pve3 down (2026-12-29T13:52:11, 2026-12-29T13:53:48)
   - service:ceph-mon@pve3@pve3 down (2026-12-29T13:52:12, after 2026-12-29T13:52:12)
-  - service:pvestatd@pve3 down (2026-12-29T13:52:13, 2026-12-29T13:53:47)
-  - service:pve-ha-crm@pve3 down (2026-12-29T13:52:15, 2026-12-29T13:53:48)
-  - web:pve3 failing (2026-12-29T13:52:16, 2026-12-29T13:53:44)
-  - service:pve-ha-lrm@pve3 down (2026-12-29T13:52:17, 2026-12-29T13:53:49)
-  - service:pve-guests@pve3 down (2026-12-29T13:52:18, 2026-12-29T13:53:55)
-  - service:pvescheduler@pve3 down (2026-12-29T13:52:19, 2026-12-29T13:53:48)
   cause: daemon-crashed service:pve-cluster@pve3 stated
   status: recovered 2026-12-29T13:53:55
   status_of_bundle: recovered
@@ -2655,6 +2597,7 @@ services.pmxcfs-stopped-with-sudo:
   lead: pmxcfs-stopped service:pve-cluster@hv01 2027-01-03T07:13:57
   periods:
   - service:pve-cluster@hv01 down (2027-01-03T07:13:57, 2027-01-03T07:15:32)
+  - web:hv01 failing (2027-01-03T07:13:57, 2027-01-03T07:15:32)
   cause: pmxcfs-stopped service:pve-cluster@hv01 weighed
   trigger:
   - trigger 2027-01-03T07:13:57 dkeller
@@ -2671,12 +2614,12 @@ services.proxy-listens-on-foreign-address:
 services.proxy-log-directory-missing:
   lead: proxy-without-access-log node:larch 2027-01-02T01:31:05
   periods:
-  - web:larch failing (2027-01-02T01:31:05, 2027-01-02T01:35:07)
+  - web:larch failing (2027-01-02T01:31:05, 2027-01-02T01:35:05)
   cause: proxy-without-access-log node:larch stated
-  status: recovered 2027-01-02T01:35:07
+  status: recovered 2027-01-02T01:35:05
   status_of_bundle: ongoing
 services.proxy-log-owned-by-root:
-  lead: proxy-without-access-log node:vh-lab1 2027-01-02T02:09:51
+  lead: proxy-without-access-log node:vh-lab1 2027-01-02T02:06:58
   guests: ct:3101 ct:3102 vm:3001 vm:3002 vm:3003
   periods:
   - ct:3102 down planned (2027-01-02T02:06:25, 2027-01-02T02:10:40)
@@ -2685,7 +2628,7 @@ services.proxy-log-owned-by-root:
   - vm:3002 down planned (2027-01-02T02:06:44, 2027-01-02T02:10:12)
   - vm:3001 down planned (2027-01-02T02:06:50, 2027-01-02T02:10:06)
   - node:vh-lab1 down planned (2027-01-02T02:07:03, 2027-01-02T02:09:06)
-  - web:vh-lab1 failing (2027-01-02T02:09:51, by 2027-01-02T02:15:15)
+  - web:vh-lab1 down (2027-01-02T02:09:51, by 2027-01-02T02:15:15)
   - ct:3102 down (2027-01-02T02:11:18, 2027-01-02T02:14:50)
   - ct:3101 down (2027-01-02T02:11:24, 2027-01-02T02:14:30)
   - vm:3003 down (2027-01-02T02:11:26, 2027-01-02T02:14:29)
@@ -2698,8 +2641,8 @@ services.proxy-log-owned-by-root:
 services.pvedaemon-hangs:
   lead: daemon-hung service:pvedaemon@cedar 2026-12-31T20:20:59
   periods:
-  - web:cedar failing (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
   - service:pvedaemon@cedar hung (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
+  - web:cedar failing (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
   cause: daemon-hung service:pvedaemon@cedar unknown
   status: recovered 2026-12-31T20:28:59
   status_of_bundle: ongoing
@@ -2713,8 +2656,8 @@ services.pveproxy-hangs:
 services.pveproxy-ignores-stop:
   lead: daemon-hung service:pveproxy@hv01 2027-01-02T16:31:29
   periods:
-  - web:hv01 failing (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
   - service:pveproxy@hv01 hung (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
+  - web:hv01 failing (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
   cause: daemon-hung service:pveproxy@hv01 unknown
   status: recovered 2027-01-02T16:32:13
   status_of_bundle: recovered
@@ -2722,6 +2665,7 @@ services.pveproxy-stopped:
   lead: inactive-daemon service:pveproxy@kauri 2027-01-02T16:18:05
   periods:
   - service:pveproxy@kauri down (2027-01-02T16:18:05, 2027-01-02T16:19:03)
+  - web:kauri down (2027-01-02T16:18:05, 2027-01-02T16:19:03)
   cause: inactive-daemon service:pveproxy@kauri unknown
   status: recovered 2027-01-02T16:19:03
   status_of_bundle: recovered
@@ -2758,17 +2702,18 @@ services.upgrade-interrupted:
   lead: perl-modules-broken node:quarry 2026-12-26T03:05:49
   periods:
   - service:pveproxy@quarry down (2026-12-26T03:10:02, 2026-12-26T06:49:49)
+  - web:quarry down (2026-12-26T03:10:02, 2026-12-26T06:49:49)
   cause: perl-modules-broken node:quarry stated
   status: recovered 2026-12-26T06:49:49
   status_of_bundle: ongoing
 several-outages.chown-and-ifreload-after:
   lead: proxy-without-access-log node:pve1 2026-12-29T03:44:57
   periods:
-  - web:pve1 failing (2026-12-29T03:44:57, 2026-12-29T03:45:15)
+  - web:pve1 failing (2026-12-29T03:44:57, by 2026-12-29T03:45:27)
   cause: proxy-without-access-log node:pve1 stated
   fix:
   - fix 2026-12-29T03:45:07 root
-  status: recovered 2026-12-29T03:45:15
+  status: recovered by 2026-12-29T03:45:27
   status_of_bundle: recovered
 several-outages.cluster-faults-repaired:
   lead: storage-offline storage:nas@pve3 2026-12-28T11:13:22
@@ -2784,6 +2729,7 @@ several-outages.hosts-entry-half-repaired:
   guests: ct:200 vm:100 vm:102
   periods:
   - node:hv01 down (after 2026-12-27T08:52:27, by 2026-12-27T08:56:21)
+  - web:hv01 down (after 2026-12-27T08:52:27, 2026-12-27T08:57:28)
   - ct:200 down (about 2026-12-27T08:52:27, ongoing)
   - vm:100 down (about 2026-12-27T08:52:27, 2026-12-27T08:54:52)
   - vm:102 down (about 2026-12-27T08:52:27, 2026-12-27T08:55:41)
@@ -2791,7 +2737,6 @@ several-outages.hosts-entry-half-repaired:
   - service:pvestatd@hv01 down (2026-12-27T08:56:25, ongoing)
   - service:pve-firewall@hv01 down (2026-12-27T08:56:27, ongoing)
   - service:pve-ha-crm@hv01 down (2026-12-27T08:56:37, ongoing)
-  - web:hv01 failing (2026-12-27T08:56:42, 2026-12-27T08:57:28)
   - service:pve-ha-lrm@hv01 down (2026-12-27T08:56:55, ongoing)
   - service:pve-guests@hv01 down (2026-12-27T08:57:02, ongoing)
   - service:pvescheduler@hv01 down (2026-12-27T08:57:06, ongoing)
@@ -3368,15 +3313,12 @@ ticket.hostname-on-loopback:
   - storage:qnap@larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:25)
   - storage:qnap-dump@larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:34)
   - service:pve-cluster@larch down (2027-01-02T02:09:06, 2027-01-02T02:13:56)
+  - web:larch down (2027-01-02T02:09:06, by 2027-01-02T02:14:28)
   - ct:250 down (2027-01-02T02:09:06, 2027-01-02T02:14:36)
   - ct:251 down (2027-01-02T02:09:06, 2027-01-02T02:14:55)
   - vm:140 down (2027-01-02T02:09:06, 2027-01-02T02:14:25)
   - vm:141 down (2027-01-02T02:09:06, 2027-01-02T02:14:30)
   - vm:142 down (2027-01-02T02:09:06, 2027-01-02T02:14:34)
-  - service:pvestatd@larch down (2027-01-02T02:09:20, 2027-01-02T02:14:04)
-  - service:pve-firewall@larch down (2027-01-02T02:09:23, 2027-01-02T02:14:03)
-  - service:pve-ha-crm@larch down (2027-01-02T02:09:41, 2027-01-02T02:14:10)
-  - web:larch failing (2027-01-02T02:09:47, by 2027-01-02T02:14:28)
   - node:larch down (2027-01-02T02:10:29, 2027-01-02T02:13:51)
   cause: daemon-start-limit service:pve-cluster@larch stated
   status: recovered 2027-01-02T02:14:55
@@ -3392,18 +3334,12 @@ ticket.hostname-overwritten:
   - vm:140 down planned (2027-01-02T02:25:57, 2027-01-02T02:27:53)
   - node:larch down planned (2027-01-02T02:26:00, 2027-01-02T02:27:52)
   - service:pve-cluster@larch down (2027-01-02T02:27:53, 2027-01-02T02:32:23)
+  - web:larch down (2027-01-02T02:27:53, 2027-01-02T02:32:29)
   - ct:250 down (2027-01-02T02:27:53, 2027-01-02T02:32:45)
   - ct:251 down (2027-01-02T02:27:53, 2027-01-02T02:32:56)
   - vm:140 down (2027-01-02T02:27:53, 2027-01-02T02:32:36)
   - vm:141 down (2027-01-02T02:27:53, 2027-01-02T02:32:40)
   - vm:142 down (2027-01-02T02:27:53, 2027-01-02T02:32:44)
-  - service:pvestatd@larch down (2027-01-02T02:27:57, 2027-01-02T02:32:25)
-  - service:pve-firewall@larch down (2027-01-02T02:27:57, 2027-01-02T02:32:25)
-  - service:pve-ha-crm@larch down (2027-01-02T02:28:00, 2027-01-02T02:32:28)
-  - web:larch failing (2027-01-02T02:28:03, 2027-01-02T02:32:29)
-  - service:pve-ha-lrm@larch down (2027-01-02T02:28:06, 2027-01-02T02:32:31)
-  - service:pve-guests@larch down (2027-01-02T02:28:08, 2027-01-02T02:32:56)
-  - service:pvescheduler@larch down (2027-01-02T02:28:11, 2027-01-02T02:32:57)
   - node:larch down (2027-01-02T02:30:29, 2027-01-02T02:32:20)
   cause: daemon-crashed service:pve-cluster@larch stated
   fix:
@@ -3483,12 +3419,12 @@ ticket.pool-not-ready-at-boot:
 ticket.proxy-log-directory-missing:
   lead: proxy-without-access-log node:larch 2027-01-02T01:31:05
   periods:
-  - web:larch failing (2027-01-02T01:31:05, 2027-01-02T01:35:07)
+  - web:larch failing (2027-01-02T01:31:05, 2027-01-02T01:35:05)
   cause: proxy-without-access-log node:larch stated
-  status: recovered 2027-01-02T01:35:07
+  status: recovered 2027-01-02T01:35:05
   status_of_bundle: ongoing
 ticket.proxy-log-owned-by-root:
-  lead: proxy-without-access-log node:vh-lab1 2027-01-02T02:09:51
+  lead: proxy-without-access-log node:vh-lab1 2027-01-02T02:06:58
   guests: ct:3101 ct:3102 vm:3001 vm:3002 vm:3003
   periods:
   - ct:3102 down planned (2027-01-02T02:06:25, 2027-01-02T02:10:40)
@@ -3497,7 +3433,7 @@ ticket.proxy-log-owned-by-root:
   - vm:3002 down planned (2027-01-02T02:06:44, 2027-01-02T02:10:12)
   - vm:3001 down planned (2027-01-02T02:06:50, 2027-01-02T02:10:06)
   - node:vh-lab1 down planned (2027-01-02T02:07:03, 2027-01-02T02:09:06)
-  - web:vh-lab1 failing (2027-01-02T02:09:51, by 2027-01-02T02:15:15)
+  - web:vh-lab1 down (2027-01-02T02:09:51, by 2027-01-02T02:15:15)
   - ct:3102 down (2027-01-02T02:11:18, 2027-01-02T02:14:50)
   - ct:3101 down (2027-01-02T02:11:24, 2027-01-02T02:14:30)
   - vm:3003 down (2027-01-02T02:11:26, 2027-01-02T02:14:29)
