@@ -41,6 +41,10 @@ def track_workers(view: TimelineIndex, _: Configuration, __: Sequence[Interval])
                     if key in episodes.going_on and _have_workers_lasted(view, event, episode.last):
                         episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
                         yield Interval(f"node:{node}", "proxy_restarted", event.at, event.at, {}, event.evidence[:1])
+        # While the errors last, each respawn repeats them. Once they have stopped, any use can show the recovery.
+        for key, episode in list(episodes.going_on.items()):
+            if episode.last and view.covered(node, episode.last, episode.last.plus(3 * _RESPAWN_S)):
+                episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
         yield from episodes.close()
 
 

@@ -162,6 +162,12 @@ def test_a_restart_within_a_minute_of_errors_ends_nothing():
     assert web_rows(case_of(log)) == [("failing", "10:00:00", "10:02:52")]
 
 
+def test_a_login_ends_errors_that_stopped_just_before_the_end_of_the_log():
+    log = failing_workers(NO_LOG, 1780)
+    log.say(1790, LOGIN)
+    assert case_of(log).summary.status == "recovered"
+
+
 def test_a_restart_at_the_end_of_the_log_shows_no_recovery():
     log = failing_workers(NO_LOG, 1795)
     restart(log, 1795)
