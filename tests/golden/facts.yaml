@@ -2709,11 +2709,11 @@ services.upgrade-interrupted:
 several-outages.chown-and-ifreload-after:
   lead: proxy-without-access-log node:pve1 2026-12-29T03:44:57
   periods:
-  - web:pve1 failing (2026-12-29T03:44:57, by 2026-12-29T03:45:27)
+  - web:pve1 failing (2026-12-29T03:44:57, 2026-12-29T03:45:15)
   cause: proxy-without-access-log node:pve1 stated
   fix:
   - fix 2026-12-29T03:45:07 root
-  status: recovered by 2026-12-29T03:45:27
+  status: recovered 2026-12-29T03:45:15
   status_of_bundle: recovered
 several-outages.cluster-faults-repaired:
   lead: storage-offline storage:nas@pve3 2026-12-28T11:13:22
