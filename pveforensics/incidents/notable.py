@@ -13,7 +13,7 @@ from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.by_node import group_neighbours
-from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, Status
+from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, Interval, Status
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.setup.service_table import PROXY, SERVICES
@@ -56,6 +56,12 @@ def _with_repeated_restarts(edit: WebEdit, restarts: Sequence[Action]) -> WebEdi
     own = (restart for restart in manual if restart.node == edited.node)
     later = [restart for restart in own if 0 <= restart.at.us - edited.at.us <= RESTART_US]
     return edit._replace(restarts=later) if len(later) > 1 else None
+
+
+def find_unverified_certificate(index: CaseIndex) -> Interval | None:
+    """Return a new custom certificate of the last day with which nobody is seen to have connected."""
+    states = index.case.history.intervals
+    return next((state for state in states if state.qualified_state == "certificate.unverified"), None)
 
 
 def view_requested_stops(index: CaseIndex) -> list[IncidentView]:

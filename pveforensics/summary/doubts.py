@@ -19,7 +19,7 @@ from pveforensics.incidents.network_restarts import (
     find_unconfirmed_guests,
     has_just_restarted_network,
 )
-from pveforensics.incidents.notable import find_doubtful_web_edit, last_round
+from pveforensics.incidents.notable import find_doubtful_web_edit, find_unverified_certificate, last_round
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.status import find_missing_nodes
 from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
@@ -204,10 +204,8 @@ def _unconfirmed_web_interface(index: CaseIndex) -> Opening | None:
 
 
 def _unverified_certificate(index: CaseIndex) -> Opening | None:
-    """Return a new custom certificate with which nobody is seen to have connected."""
-    new = next(
-        (each for each in index.case.history.intervals if each.qualified_state == "certificate.unverified"), None
-    )
+    """Return a new certificate that may have locked everybody out."""
+    new = find_unverified_certificate(index)
     if new is None or new.start is None or index.case.options.until:
         return None
     clause = f"pveproxy loaded the new certificate {new.fields['file']}"

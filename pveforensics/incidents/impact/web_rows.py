@@ -14,21 +14,21 @@ from pveforensics.setup.service_table import PMXCFS, PROXY, SERVICES, unit_named
 from pveforensics.timebase import SECOND
 
 _SAME_PERIOD_US = 30 * SECOND
-"""A daemon takes up to this long from the start of its unit to its first error. Users take less for a restart."""
+"""A daemon takes up to this long from the start of its unit to its first error. Users take a shorter gap for a restart."""
 
 
 def join_web_rows(index: CaseIndex, rows: Sequence[OutageRow]) -> list[OutageRow]:
     """Return the rows with one for each period of a web interface, and none for a unit that only lacked pve-cluster."""
     own = (row for row in rows if row.start and row.incident and row.kind in ("web", "service", "node"))
+    by_node = group_by_key(((row.incident, _node_of(row)), row) for row in own)
     replaced: set[OutageRow] = set()
     joined = []
-    for (_, node), of_node in group_by_key(((row.incident, _node_of(row)), row) for row in own).items():
-        for parts in _list_periods(index, node, of_node):
+    for (_, node), of_node in by_node.items():
+        for parts in _group_into_periods(_list_blockers(index, node, of_node)):
             web = _join(index, parts)
-            is_noticeable = web.end_us - web.start_us >= _SAME_PERIOD_US or any(part.kind == "web" for part in parts)
-            joined += [web] if is_noticeable else []
-            replaced.update(part for part in parts if part.kind == "web")
-            replaced.update(row for row in of_node if _has_only_lacked_pmxcfs(row, parts, web))
+            replaced.update(row for row in of_node if _is_replaced(row, parts, web))
+            if _is_noticeable(web, parts):
+                joined.append(web)
     return [*(row for row in rows if row not in replaced), *joined]
 
 
@@ -40,12 +40,16 @@ def _unit_of(row: OutageRow) -> str:
     return row.subject.removeprefix("service:").rpartition("@")[0]
 
 
-def _list_periods(index: CaseIndex, node: str, rows: Sequence[OutageRow]) -> Iterator[list[OutageRow]]:
-    """Yield the blockers that followed each other without a pause. The row of a node alone says it all."""
+def _list_blockers(index: CaseIndex, node: str, rows: Sequence[OutageRow]) -> list[OutageRow]:
     stopped = [row for row in rows if row.effect == Effect.DOWN]
     blockers = [row for row in rows if row.kind == "web"]
     blockers += (row for row in stopped if _unit_of(row) in SERVICES_OF_WEB_INTERFACE and not row.planned)
     blockers += (_without_proxy(index, node, row) for row in stopped if row.kind == "node" and row.end)
+    return blockers
+
+
+def _group_into_periods(blockers: Sequence[OutageRow]) -> Iterator[list[OutageRow]]:
+    """Yield the blockers that followed each other without a pause. The row of a node alone says it all."""
     periods: list[list[OutageRow]] = []
     for row in sorted(blockers, key=lambda row: row.start_us):
         if not periods or row.start_us - max(part.end_us for part in periods[-1]) > _SAME_PERIOD_US:
@@ -84,8 +88,14 @@ def _join(index: CaseIndex, parts: Sequence[OutageRow]) -> OutageRow:
     return with_times(index, web, first.start, last.end) if first.start else web
 
 
-def _has_only_lacked_pmxcfs(row: OutageRow, parts: Sequence[OutageRow], web: OutageRow) -> bool:
-    """Return whether a unit failed while pve-cluster was down, and was not out for much longer."""
+def _is_noticeable(web: OutageRow, parts: Sequence[OutageRow]) -> bool:
+    return web.end_us - web.start_us >= _SAME_PERIOD_US or any(part.kind == "web" for part in parts)
+
+
+def _is_replaced(row: OutageRow, parts: Sequence[OutageRow], web: OutageRow) -> bool:
+    """Return whether a row is a part of the new one, or its unit lacked pve-cluster and was not out for much longer."""
+    if row.kind == "web":
+        return row in parts
     service = SERVICES.get(_unit_of(row))
     if service is None or PMXCFS not in service.needs or row.end_us - web.end_us > RESTART_US:
         return False
