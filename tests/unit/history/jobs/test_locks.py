@@ -157,7 +157,9 @@ def test_a_hibernated_guest_is_locked_by_right_as_long_as_its_image_is_there():
     )
     assert "lock-without-task" not in fired(files)
     assert "lock-without-task" not in fired(files | {"alpha/zfs.txt": listed.format("vm-100-state-suspend-2026-03-14")})
-    assert "lock-without-task" in fired(files | {"alpha/zfs.txt": listed.format("vm-100-disk-0")})
+    without_image = files | {"alpha/zfs.txt": listed.format("vm-100-disk-0")}
+    assert "lock-without-task" in fired(without_image)
+    assert told(without_image)["origin"] == "its saved memory image is missing"
 
 
 @pytest.mark.parametrize(
