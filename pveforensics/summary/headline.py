@@ -33,7 +33,6 @@ from pveforensics.model.incidents import FateGroup, GuestFate
 from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
-from pveforensics.setup.service_table import PROXY
 from pveforensics.summary.citations import MOST_COUNTED, first_lines, join_proofs, lines_of_reason, lines_of_subjects
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
@@ -220,7 +219,7 @@ def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
 def _state_web_interface(incident: AssessedIncident, rows: _Rows) -> Iterator[Sentence]:
     """Yield what users lost with a service, unless the title is about the web interface itself."""
     head = incident.view.head
-    is_of_daemon = head.rule == "perl-modules-broken" or (head.is_about("service") and head.subject_name != PROXY)
+    is_of_daemon = head.rule == "perl-modules-broken" or (head.is_about("service") and head.subject_name != "pveproxy")
     if not is_of_daemon or not any(row.kind == "service" and row.effect == "down" for row in rows):
         return
     totals = sum_by_subject(row for row in join_restarts(rows) if row.kind == "web" and not row.planned)
