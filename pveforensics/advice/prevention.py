@@ -63,7 +63,7 @@ def _choose_for_outage(
 
 def _is_against_start_delay(step: AdvisedStep, lead: AssessedIncident) -> bool:
     """Return whether a measure removes a risk that let the outage last, such as two nodes without a QDevice."""
-    return lead.start_delay is not None and any(risk.id in step.findings for risk in lead.risks)
+    return bool(lead.start_delays) and any(risk.id in step.findings for risk in lead.risks)
 
 
 def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:

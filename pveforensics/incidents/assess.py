@@ -20,7 +20,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_later_fault,
     find_risks,
 )
-from pveforensics.incidents.causes.start_delays import find_start_delay, with_risks_of_start_delay
+from pveforensics.incidents.causes.start_delays import find_start_delays, with_risks_of_delays
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.circumstances.details import find_details
 from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, decide_outcome
@@ -219,8 +219,8 @@ def assess_incident(
     category, missed = _categorize_with_tickets(index, view, impact, stored_status, tickets)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
-    start_delay = find_start_delay(index, view)
-    risks = () if is_only_ticket(view.head) else with_risks_of_start_delay(index, start_delay, find_risks(index, view))
+    start_delays = find_start_delays(index, view)
+    risks = () if is_only_ticket(view.head) else with_risks_of_delays(index, start_delays, find_risks(index, view))
     rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = date_main_end(index, view, outages)
@@ -278,7 +278,7 @@ def assess_incident(
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
-        start_delay=start_delay,
+        start_delays=start_delays,
         guest_fates=groups,
         details=find_details(index, view, cause),
         aggravations=find_aggravations(index, view, impact),

@@ -111,7 +111,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The edit after which its first fault was over."""
     common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
-    start_delay: StartDelay | None = None
+    start_delays: Sequence[StartDelay] = ()
     guest_fates: Sequence[FateGroup] = ()
     details: IncidentDetails = IncidentDetails()
     is_unconfirmed: bool = False

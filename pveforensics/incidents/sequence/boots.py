@@ -9,7 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import STARTUP_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.start_delays import StartDelay
-from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of
+from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Entry, GuestDelay, ListedActions, Milestones, Weight
@@ -58,7 +58,7 @@ def _list_remarks(index: CaseIndex, incident: AssessedIncident) -> Iterator[_Rem
     failures = [view.head] if view.head.headline.about == "guests" else missed
     explained = {guest for failure in failures for guest in failure.guests}
     for down in find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else incident.guests:
-        yield from _find_obstacle(index, incident.start_delay, down, is_explained=down.guest in explained)
+        yield from _find_obstacle(index, incident.start_delays, down, is_explained=down.guest in explained)
         for state in down.explanations:
             reason = DowntimeReason(state.fields["reason"])
             is_after_boot = state.start != down.down_from
@@ -67,14 +67,14 @@ def _list_remarks(index: CaseIndex, incident: AssessedIncident) -> Iterator[_Rem
 
 
 def _find_obstacle(
-    index: CaseIndex, delay: StartDelay | None, down: GuestOutage, *, is_explained: bool
+    index: CaseIndex, delays: Sequence[StartDelay], down: GuestOutage, *, is_explained: bool
 ) -> Iterator[_Remark]:
     """Yield the failure that kept a guest from starting at boot. The row of a failed start has its own reason."""
     cause = index.findings.get(down.caused_by or "")
-    if delay and down.guest in delay.guests:
-        if delay.obstacle.class_ != "quorum_loss" and not is_failed_start(delay.obstacle):
+    if delay := next((each for each in delays if each.down is down), None):
+        if delay.blocker.class_ != "quorum_loss":
             node = down.node_after or down.node_before
-            yield _Remark(delay.obstacle, down, node, delay.booted, lines_of([delay.obstacle]))
+            yield _Remark(delay.blocker, down, node, delay.booted, lines_of([delay.blocker]))
     elif cause and down.unplanned_from and cause.subject.startswith("service:pve-cluster@") and not is_explained:
         yield _Remark(cause, down, down.node_before, cause.start, lines_of([cause]))
 
