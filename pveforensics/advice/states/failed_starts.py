@@ -34,7 +34,8 @@ def _needs_only_storage(context: StateContext, failure: Finding) -> bool:
     faults = open_faults(context, "storage-offline", "nas-not-responding")
     outages = [outage for outage, _ in faults if outage.node in failure.nodes]
     unreachable = (f"storage '{name}' is not online" for outage in outages for name in outage.fields["ids"].split())
-    errors = (*unreachable, *(outage.fields.get("mount_error") for outage in outages))
+    refusals = (outage.fields.get("error") for outage in outages if outage.fields.get("refused") == "yes")
+    errors = (*unreachable, *refusals, *(outage.fields.get("mount_error") for outage in outages))
     return any(error and error in reason for error in errors)
 
 

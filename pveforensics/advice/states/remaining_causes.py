@@ -6,19 +6,25 @@ from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.findings.matched_facts import matches_of
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.incidents.causes.repaired_causes import IN_MEMORY, is_link_of_disk
 from pveforensics.incidents.failures import is_failed_failover, is_skipped_at_boot
 from pveforensics.incidents.fix.evident_repairs import is_mount_source
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
 from pveforensics.model.incidents import GuestOutage
+from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.dependencies.unique_addresses import shares_address
 from pveforensics.setup.parts import Guest, is_set
+from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS
+from pveforensics.timebase import FOREVER_US
 
 _ROUTINE_VERBS = (Verb.BACK_UP, Verb.REBOOT, Verb.RELOAD, Verb.RESTART, Verb.START)
 """A job that does one of these only brings a defect to light. The defect is what needs correcting."""
 _REPEATED_BY_START = ("nodes-fall-with-guest", "address-conflict", "address-taken-at-boot")
 """The start of a guest with such a finding can cause the next outage."""
+_REFUSED_ROLLBACKS = ("guest-locked", "guest-undefined", "no-quorum", "rollback-not-latest", "snapshot-missing")
 _TAKES_DISKS_OF_NODE = ("disk-controller-taken",)
 
 
@@ -27,6 +33,7 @@ def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Itera
     # A boot must not start a guest that one of the `needs` has yet to repair.
     in_repair = {guest for need in needs for guest in (need.subject, *need.guests)}
     for incident in context.incidents:
+        yield from (need for need in _failed_rollbacks(context, incident) if need.subject not in in_repair)
         if incident.is_outage:
             yield from _cron_job(incident)
             yield from _device_links(incident)
@@ -34,6 +41,25 @@ def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Itera
             yield from _guests_with_local_disks(context, incident)
         if incident.is_outage or is_skipped_at_boot(incident.view.head):
             yield from (need for need in _guests_left_out(context, incident) if need.subject not in in_repair)
+
+
+def _failed_rollbacks(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the guests that were started after a failed rollback. It reverts one disk at a time, so a start proves nothing."""
+    for guest in dict.fromkeys(guest for problem in incident.view.problems for guest in problem.guests):
+        tasks = requests_between(context.view, guest, 0, FOREVER_US)
+        last = next(filter(_can_have_replaced_disks, reversed(tasks)), None)
+        if last is None or last.has_succeeded or last.definition.noun != "rollback":
+            continue
+        start = next((task for task in tasks if task.has_started_guest and task.at > last.at), None)
+        if start and start.at.us >= incident.start_us:
+            facts = {**context.guest_facts(guest), "at": (last.end or last.at).utc_words()}
+            yield Need("leftover-failed-rollback", guest, facts, (incident.view.head,), guests=(guest,))
+
+
+def _can_have_replaced_disks(task: GuestRequest) -> bool:
+    error = look_up_error(task.status)
+    is_refused = error is not None and error.meaning.id in _REFUSED_ROLLBACKS
+    return task.type in REPLACING_TASKS | REMOVING_TASKS and not is_refused
 
 
 def _device_links(incident: AssessedIncident) -> Iterator[Need]:

@@ -44,6 +44,7 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS, step_after_backup
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import (
+    ABORTED,
     CONSOLE_TASKS,
     NO_FAILURE,
     NO_RESULT,
@@ -244,6 +245,8 @@ def _is_same_failure(view: TimelineIndex, task: NodeTask, retry: NodeTask) -> bo
 def _has_failed(task: NodeTask) -> bool:
     if task.type == "vzdump" and task.upid and task.status.endswith(NO_RESULT):
         return False  # `backup_runs.py` reports it, with the guests that it skipped.
+    if task.type.endswith("rollback") and task.status.endswith((*ABORTED, *NO_RESULT)):
+        return True  # Unlike other interrupted work, it can leave the disks partly reverted.
     return bool(task.status) and task.type not in CONSOLE_TASKS and not task.status.startswith(NO_FAILURE)
 
 
