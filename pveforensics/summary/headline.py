@@ -301,7 +301,8 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal], ro
         proofs = [_lines_of_guest(guest, rows) for guest in alike[:MOST_COUNTED]]
         lines = join_proofs(proofs) if all(proofs) else []
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
-        yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), lines, is_on_guests=True)
+        cause = _name_killer(incident, alike) or _explain_downtime(incident, alike)
+        yield Sentence(describe_guests(alike), (), when, cause, lines, is_on_guests=True)
 
 
 def _state_second_starts(incident: AssessedIncident) -> Iterator[Sentence]:
@@ -351,6 +352,14 @@ def _date_stop(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> st
     is_earlier = first.start_bound == "exact" and first.start_us + MINUTE < incident.start_us
     holds_for_each = all(guest.first.start_us - first.start_us <= MINUTE for guest in guests)
     return f", starting at {first.start.utc_words()}" if first.start and is_earlier and holds_for_each else ""
+
+
+def _name_killer(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
+    """Return how a lack of memory took these guests down, which the title does not say."""
+    subjects = {guest.first.subject for guest in guests}
+    are_killed = {stop.state for stop in incident.guests if stop.guest in subjects} == {"killed"}
+    is_of_memory = are_killed and incident.view.head.rule == "out-of-memory"
+    return f" because the OOM killer terminated {'it' if len(guests) == 1 else 'them'}" if is_of_memory else ""
 
 
 def _explain_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -167,7 +167,9 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
     groups = found.groupdict()
     word = groups.get("verb", form.verb)
     verb = Verb(_TABLE["verbs"].get(word, word))
-    action = replace(action, verb=verb, detail=found.expand(form.detail))
+    action = replace(
+        action, verb=verb, detail=found.expand(form.detail), options=tuple(groups.get("option", "").split())
+    )
     action = replace(action, is_routine=form.is_routine, is_reversal=form.is_reversal)
     program = action.command.partition(" ")[0]
     node = "" if form.is_of_cluster else action.node

@@ -45,6 +45,9 @@ def _name_lack(index: CaseIndex, failure: Finding, response: IncidentResponse) -
         return "the device link of its disk was missing"
     if lacks_path_in_hook(failure) or _was_followed_by_other_attempt(fix, response):
         return ""
+    is_removal = fix.verb is Verb.REMOVE or (fix.phrase is not None and fix.phrase.verb == Verb.REMOVE)
+    if is_removal and len(fix.options) == 1 and fix.guest in failure.guests and is_failed_start(failure):
+        return f"its {fix.options[0]} option prevented the start"
     return "its disk was full" if _has_enlarged_root(failure, fix) else ""
 
 

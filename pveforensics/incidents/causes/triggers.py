@@ -318,8 +318,9 @@ def _edits_same_part(action: Action, fix: Action) -> bool:
 
 def _is_edit(action: Action) -> bool:
     """Return whether an action changed a setting or a file, as opposed to a task or command that deleted data."""
-    is_removed_option = action.verb is Verb.REMOVE and action.has_succeeded is None and action.trace >= ActionTrace.TASK
-    return action.verb in (Verb.CHANGE, Verb.SET, Verb.ENABLE) or (is_removed_option and bool(action.part))
+    is_logged_edit = bool(action.part) and action.has_succeeded is None and action.trace >= ActionTrace.TASK
+    is_removed_option = action.verb is Verb.REMOVE and (is_logged_edit or bool(action.options))
+    return action.verb in (Verb.CHANGE, Verb.SET, Verb.ENABLE) or is_removed_option
 
 
 def _change_of(action: Action, known: Sequence[Change]) -> Change:

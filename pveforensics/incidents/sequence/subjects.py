@@ -23,7 +23,7 @@ from pveforensics.incidents.tickets.matching import is_outside_logs
 from pveforensics.model import AffectedGuest, GuestOutage, OutageRow, Status
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
 
 LOOK_BACK_US = 30 * MINUTE
 """How long before an incident its rows begin, and how long after it a change can be taken back."""
@@ -102,6 +102,7 @@ class IncidentSubjects:
             return
         operations = list(self._find_operations())
         yield from operations
+        yield from self._find_edits_of_last_runs()
         yield from self._find_work_on_nodes({action.node for action in operations})
         failed_us = min((fault.start.us for fault in self._test.failures if fault.start), default=self.onset_us)
         yield from self._find_preludes(self.onset_us - LOOK_BACK_US, failed_us)
@@ -152,6 +153,19 @@ class IncidentSubjects:
                     is_symptom = action.has_succeeded is False and action.at.us >= self.onset_us
                     if is_meanwhile or is_symptom or (was_in_progress and action.verb in _STOPPING):
                         yield action
+
+    def _find_edits_of_last_runs(self) -> Iterator[Action]:
+        """Yield the edits with which a guest ran for the first time when its process died, and its restart with them."""
+        for stop in self._incident.guests:
+            if stop.state not in ("killed", "crashed") or stop.down_from is None:
+                continue
+            started_us = self._last_start_us(stop.guest, stop.down_from.us)
+            first_us = max(self._last_start_us(stop.guest, started_us), stop.down_from.us - DAY)
+            resource = Resource(ResourceKind.GUEST, stop.guest)
+            actions = self._index.actions.on_resource(resource, first_us + ROUNDING_US, started_us + ROUNDING_US)
+            if edits := [action for action in actions if action.options and is_lasting_change(action)]:
+                yield from edits
+                yield from [action for action in actions if action.verb in (Verb.START, Verb.REBOOT)][-1:]
 
     def _find_work_on_nodes(self, hosts: set[str]) -> Iterator[Action]:
         """Yield the shutdowns, boots and changes of maintenance mode of the nodes that had a part in it.

@@ -10,6 +10,7 @@ headline:
   reason: "the QEMU process of {guests}[[ on {elsewhere}]] crashed"
 phrases:
   guests: {"": "a VM"}
+impact: {effect: down, text: "QEMU process crashed"}
 criticality: high
 severity_reason: "a VM stops without a shutdown when its QEMU process crashes"
 confidence: 0.93
