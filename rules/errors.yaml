@@ -343,11 +343,11 @@
 
 - id: nfs-export
   means: export
-  match: 'access denied by server'
+  match: 'access denied by server(?: while mounting (?P<server>\S+):(?P<export>/\S*))?'
   because: "the NFS server refused the mount"
   sample: "mount.nfs: access denied by server while mounting nas:/vm"
   fix:
-    - text: "Check that the server exports the share to the address of {node}"
+    - text: "Make the NFS server[[ {error.fields.server}]] export the share[[ {error.fields.export}]] to the address of {node}"
 
 - id: nfs-stale
   means: stale

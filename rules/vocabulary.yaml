@@ -270,7 +270,7 @@ states:
     volume_detached: {fields: guest type volumes names}
     powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
-    unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}
+    unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated at_boot}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
     kvm_error: {fields: guest closed_by status}
     left_paused: {fields: guest status closed_by}

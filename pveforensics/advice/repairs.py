@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -28,6 +27,7 @@ from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.combined import combine_needs, suspends_ha
 from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.dead_nodes import find_alternative
+from pveforensics.advice.states.failed_starts import fix_records
 from pveforensics.advice.states.guest_storages import add_storage_checks
 from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_down, find_start_obstacles
 from pveforensics.advice.states.leftovers import find_leftovers
@@ -45,7 +45,6 @@ from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
@@ -252,19 +251,19 @@ class _Plan:
         """Return the start of a guest with the facts about what still blocks it after the repairs `before`."""
         guest, facts = start.subject, start.facts
         commands = (f"{facts['tool']} start {facts['vmid']}", f"ha-manager set {guest} --state started")
-        obstacles = [failure for failure in find_start_obstacles(self._context, guest) if failure.id not in answered]
-        faults = [] if before else list(filterfalse(is_failed_start, obstacles))
+        obstacles = [] if before else find_start_obstacles(self._context, guest)
+        faults = [failure for failure in obstacles if failure.id not in answered]
         conditions: RepairFacts = {
             "prohibition": self._prohibitions.reason_against(commands),
-            "obstacle": (faults or obstacles)[-1].title.rstrip(".") if obstacles and not before else "",
-            "is_blocked_by_fault": bool(faults),
+            "obstacle": faults[-1].title.rstrip(".") if faults else "",
+            "obstacle_without_fix": [fault.title.rstrip(".") for fault in faults if not fix_records(fault)][-1:],
             "starts_by_itself": bool(facts.get("awaits_cluster")) and _only_restores_cluster(start, before),
             "follows_repair": bool(before),
             "waits_for_repair": any(need in draft.writer.unfinished for need, draft in before.items()),
             "is_ha": facts["is_ha"] and not any(map(suspends_ha, before)),
         }
         # The fixes of these findings then precede the start.
-        unrepaired = [obstacle for obstacle in obstacles if faults and obstacle not in start.findings]
+        unrepaired = [fault for fault in faults if fault not in start.findings]
         return replace(start, facts={**facts, **conditions}, findings=(*start.findings, *unrepaired))
 
     def finish(self) -> list[Repair]:

@@ -507,6 +507,7 @@ class GuestAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node: str = ""
     since: Time = None
     evidence: list[str] = []
+    blockers: list[str] = []
 
 
 class Citation(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -7,12 +7,13 @@ from msgspec.structs import replace
 from pveforensics.findings.time_order import start_us
 from pveforensics.history.nodes.last_period import node_at_end
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.blockers import find_blockers, find_last_failed_start
 from pveforensics.incidents.endings.unconfirmed_jobs import is_unconfirmed
-from pveforensics.incidents.failures import is_current_failed_start, is_failure, is_lasting_stop
+from pveforensics.incidents.failures import is_failure, is_lasting_stop
 from pveforensics.incidents.health import is_failing
 from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.start_times import first_seen, mark_starts
-from pveforensics.model import AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
+from pveforensics.model import AtEnd, Case, Course, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, Meaning
 
@@ -29,16 +30,22 @@ def add_state_at_end(case: Case) -> Case:
     unconfirmed = dict.fromkeys(finding.id for finding in case.findings if is_unconfirmed(index, finding))
     decidable = (finding for finding in case.findings if finding.id not in unconfirmed)
     ongoing = [finding for finding in decidable if is_failing(index, finding, by_name)]
-    guests = find_guests_at_end(index, nodes, ongoing)
+    ongoing_ids = {finding.id for finding in ongoing}
+    guests = tuple(_with_blockers(index, guest, ongoing_ids) for guest in find_guests_at_end(index, nodes, ongoing))
     homes = find_nodes_of_guests(index, guests)
     at_end = AtEnd(_time_of_states(index, nodes), tuple(each.id for each in ongoing), nodes, guests, guest_nodes=homes)
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
     findings = tuple(
         replace(each, end=None, logged_end=each.end) if each.id in unresolved else each for each in case.findings
     )
-    ongoing_ids = unresolved.union(at_end.ongoing)
+    ongoing_ids |= unresolved
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
     return replace(case, findings=findings, at_end=replace(at_end, unconfirmed=tuple(unconfirmed)))
+
+
+def _with_blockers(index: CaseIndex, state: GuestAtEnd, ongoing: set[str]) -> GuestAtEnd:
+    is_down = state.state is GuestState.DOWN
+    return replace(state, blockers=find_blockers(index, state.guest, ongoing)) if is_down else state
 
 
 def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:
@@ -113,8 +120,7 @@ def _last_failed_start(index: CaseIndex, guest: str) -> list[Finding]:
     """Return the failed start that a guest is down for, unless an unplanned outage was already keeping it down."""
     if any(outage.down_to is None and outage.planned is False for outage in index.outages_of(guest)[-1:]):
         return []
-    unstarted = index.record_of(guest).unstarted
-    return [failure for failure in index.failures_naming(guest) if is_current_failed_start(failure, unstarted)][-1:]
+    return find_last_failed_start(index, guest)
 
 
 def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:

@@ -313,6 +313,8 @@ class GuestAtEnd(Struct, frozen=True):
     node: str = ""
     since: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
+    blockers: tuple[str, ...] = ()
+    """The IDs of the ongoing failures that keep it from starting, and then that of its last failed start."""
 
 
 class AtEnd(Struct, frozen=True):

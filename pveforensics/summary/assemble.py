@@ -36,6 +36,7 @@ from pveforensics.model import (
     AdvisedStep,
     AtEnd,
     Case,
+    Course,
     Criticality,
     Finding,
     IncidentCategory,
@@ -176,6 +177,8 @@ def _write_state(index: CaseIndex, incident: AssessedIncident, status: Status, h
         of_data = [each for each in of_data if each not in failing.values()]
     stated = {failure.id for failure in incident.view.group} if incident.main.last.ongoing else set()
     stated.update(failure.id for group in list_stated_effects(incident) for failure in group)
+    if incident.cause.reason or incident.trigger or incident.view.head.headline.detail:
+        stated.update(failure.id for failure in incident.view.group if failure.course is Course.EVENT)
     others = [finding for finding in findings if finding not in of_data]
     state = write_status(index, status, others, headlines.rows_of(incident), stated, are_guests_back=is_partial)
     return [*state_age(index, incident), *state]

@@ -23,6 +23,7 @@ from pveforensics.incidents.status import rests_on_partial_export
 from pveforensics.model import Evidence, Finding, GuestAtEnd, OutageRow, SentenceBasis, Status
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_guests, list_nodes, start_with_nodes
+from pveforensics.summary.blocked_guests import choose_blockers, state_blockers
 from pveforensics.summary.citations import MOST_COUNTED
 from pveforensics.summary.clauses import title_of, write_clause
 from pveforensics.summary.incident_lines import lines_of_present
@@ -85,13 +86,15 @@ def write_status(
 ) -> list[Sentence]:
     """Return the state of all nodes, and of these findings and the guests of these rows. The title has the `stated` ones."""
     nodes, guests = label_nodes(index, rows), label_guests(index, findings, rows)
+    blockers = dict(choose_blockers(index, guests, stated))
+    stated = {*stated, *(blocker.id for blocker in blockers.values())}
     sentences = [
         *_state_failures(index, group_lasting_failures(index, findings, stated)),
         *_state_nodes(index, nodes, _BAD_NODES),
-        *_state_guests(index, guests, _BAD_GUESTS),
+        *_state_guests(index, guests, _BAD_GUESTS, blockers),
         *_state_doubt(index, status, findings),
         *_state_nodes(index, nodes, _OTHER_NODES),
-        *_state_guests(index, guests, _OTHER_GUESTS),
+        *_state_guests(index, guests, _OTHER_GUESTS, blockers),
         *(_state_suspensions(index) if status is Status.RECOVERED or are_guests_back else ()),
     ]
     unknown = "The state of the nodes is unknown" if index.end else "No system log dates the state of the nodes"
@@ -118,7 +121,9 @@ def _state_nodes(index: CaseIndex, labels: Mapping[str, str], patterns: _Pattern
             yield Sentence(start_with_nodes(forms[len(names) > 1].format(listed)), further_lines=lines)
 
 
-def _state_guests(index: CaseIndex, labels: Mapping[str, str], patterns: _Patterns) -> Iterator[Sentence]:
+def _state_guests(
+    index: CaseIndex, labels: Mapping[str, str], patterns: _Patterns, blockers: Mapping[str, Finding]
+) -> Iterator[Sentence]:
     by_label = group_by_key((label, guest) for guest, label in labels.items())
     for label, forms in patterns.items():
         if not (guests := by_label[label]):
@@ -134,6 +139,7 @@ def _state_guests(index: CaseIndex, labels: Mapping[str, str], patterns: _Patter
             else ""
         )
         yield Sentence(forms[len(guests) > 1].format(listed) + where, further_lines=_prove_states(index, label, states))
+        yield from state_blockers(index, guests, blockers)
 
 
 def _prove_states(index: CaseIndex, label: str, states: Sequence[GuestAtEnd]) -> list[Evidence]:

@@ -3,7 +3,7 @@ stage: guests
 goal: Start {label}[[ on {node}]].
 goal_many: Start {subjects}.
 goal_when:
-  - {text: "Remove what keeps {every_guest} from starting, and start {every_guest:it|them} only afterward. {obstacle}.", when: is_blocked_by_fault}
+  - {text: "Remove what keeps {every_guest} from starting, and start {every_guest:it|them} only afterward. {obstacle}.", when: obstacle}
   - {text: "Arm HA again, and start {every_guest}. Disarmed HA starts no guest.", when: is_disarmed}
 tested: {extent: none, limits: "Only arming HA is risky. The lab has armed HA again, but not while a guest was down."}
 cautions:

@@ -13,6 +13,20 @@ goal_when:
     unless: is_vm
 steps:
   - {include: check-guest-storage}
+  - role: check
+    text: Check that the source of the bind mount of {guest} exists, because the container cannot start without it.
+    each: bind_sources
+    on: "{node}"
+    command: ls -d {item}
+    expect: The path is listed.
+    otherwise: Do not create an empty directory in its place. Mount its file system or move the directory back, and repeat this check.
+  - role: check
+    text: Check the changed options of {guest} ({edited_options}), because no start has succeeded with them.
+    when: edited_options
+    on: "{node}"
+    command: "{tool} config {vmid}"
+    expect: Each has the intended value, and what it refers to exists on the node.
+    otherwise: Correct that option, and continue.
   - role: change
     text: Start {every_guest} with debug output. The first lines with “produced output” or “ERROR” give the reason.
     unless: is_vm

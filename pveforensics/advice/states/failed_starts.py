@@ -9,6 +9,8 @@ from pveforensics.advice.states.guests_down import awaits_backup
 from pveforensics.advice.states.storage_facts import open_faults
 from pveforensics.incidents.failures import is_current_failed_start, quoted_reason
 from pveforensics.model import Finding
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import FOREVER_US
 
 _START_HOOKS = ("hookscript", "lxc.hook.pre-start", "lxc.hook.pre-mount", "lxc.hook.mount", "lxc.hook.autodev")
 
@@ -23,15 +25,15 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
             unstarted = context.index.record_of(guest).unstarted
             if unstarted is None or not is_current_failed_start(failure, unstarted):
                 continue
-            facts = context.guest_facts(guest)
+            facts = {**context.guest_facts(guest), **_suspects(context, guest), "node": unstarted.node}
             if not facts["is_ha"] and not unstarted.fields["cleared"] and not awaits_backup(context, guest):
-                yield _need(failure, guest, {**facts, "node": unstarted.node, "hooks": _own_hooks(context, guest)})
+                yield _need(failure, guest, facts)
 
 
 def _needs_only_storage(context: StateContext, failure: Finding) -> bool:
     """Return whether a start failed for lack of a storage that is still offline, and has its own repair."""
     reason = failure.facts[-1].first.fields.get("reason", "") if failure.facts else ""
-    faults = open_faults(context, "storage-offline", "nas-not-responding")
+    faults = open_faults(context, "storage-offline", "nas-not-responding", "storage-refuses-login")
     outages = [outage for outage, _ in faults if outage.node in failure.nodes]
     unreachable = (f"storage '{name}' is not online" for outage in outages for name in outage.fields["ids"].split())
     refusals = (outage.fields.get("error") for outage in outages if outage.fields.get("refused") == "yes")
@@ -39,11 +41,17 @@ def _needs_only_storage(context: StateContext, failure: Finding) -> bool:
     return any(error and error in reason for error in errors)
 
 
-def _own_hooks(context: StateContext, sid: str) -> list[str]:
-    """Return the options with which a guest runs scripts of its own at a start. Any of them can refuse it."""
+def _suspects(context: StateContext, sid: str) -> RepairFacts:
+    """Return what can refuse a start without an error in the journal: scripts, bind mounts and untried options."""
     guest = context.configuration.guests.get(sid)
     keys = {*guest.options, *(entry.key for entry in guest.lxc_entries)} if guest else set()
-    return sorted(keys.intersection(_START_HOOKS))
+    started_us = max(context.case.history.guest_starts_us.get(sid, ()), default=0)
+    untried = context.index.actions.on_resource(Resource(ResourceKind.GUEST, sid), started_us, FOREVER_US)
+    return {
+        "hooks": sorted(keys.intersection(_START_HOOKS)),
+        "bind_sources": [disk.volume for disk in guest.disks if disk.kind == "bind"] if guest else [],
+        "edited_options": sorted({option for edit in untried for option in edit.options}),
+    }
 
 
 def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:

@@ -1,26 +1,24 @@
 """Finds the guests that were running and are down at the end of the logs, or whose restart is not logged."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import takewhile
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import StateContext
 from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed
-from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.starts import autostart_awaits_quorum
-from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_lasting_stop
+from pveforensics.incidents.causes.blockers import find_failed_needs, find_last_failed_start
+from pveforensics.incidents.failures import is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
-from pveforensics.model.actions import AUTOMATIC_ACTORS, CRON_JOB, START_AT_BOOT
+from pveforensics.model.actions import AUTOMATIC_ACTORS, CRON_JOB
 from pveforensics.model.outages import Aspect, Capability, Health
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import is_set
 from pveforensics.setup.service_table import AUTOSTART
-from pveforensics.timebase import FOREVER_US
 
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"
@@ -80,21 +78,12 @@ def _lacks_configuration(context: StateContext, guest: str) -> bool:
 
 
 def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
-    """Return the failures that would make a start fail now, or would let it do harm."""
+    """Return the faults that can make a start fail or do harm. Unlike a blocker, such a fault need not be proven."""
     outages = context.index.outages_of(guest)[-1:]
     delaying = context.index.look_up(key for outage in outages for key in outage.prolonged_by)
     candidates = (*context.index.failures_naming(guest), *delaying)
-    obstacles = []
-    unstarted = context.index.record_of(guest).unstarted
-    needs_only_a_start = unstarted is not None and (
-        unstarted.fields["cleared"] or unstarted.fields["symptom"] == "not_started"
-    )
-    for failure in filter(context.gate.is_open, candidates):
-        is_lasting_fault = failure.class_ in _BLOCKING_CLASSES and failure.course is not Course.EVENT
-        has_start_failed = is_failed_start(failure) and failure.class_ in ("task_failure", "ha_failure")
-        if is_lasting_fault or (has_start_failed and not needs_only_a_start):
-            obstacles.append(failure)
-    return obstacles
+    faults = (each for each in candidates if each.class_ in _BLOCKING_CLASSES and each.course is not Course.EVENT)
+    return list(filter(context.gate.is_open, faults))
 
 
 def _stopped_during_a_failure(context: StateContext) -> Iterator[tuple[str, Finding]]:
@@ -130,8 +119,7 @@ def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Fin
     causes = index.look_up(outage.caused_by for outage in index.outages_of(guest)[-1:] if outage.caused_by)
     naming: Sequence[Finding] = index.failures_naming(guest)
     causes += (failure for failure in naming if failure.id in index.ongoing)
-    unstarted = index.record_of(guest).unstarted
-    causes = causes or [failure for failure in naming if is_current_failed_start(failure, unstarted)][-1:]
+    causes = causes or find_last_failed_start(index, guest)
     return causes or ([heads[guest]] if guest in heads else list(naming[-1:]))
 
 
@@ -172,12 +160,13 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts["awaits_cluster"] = _awaits_cluster(context, guest)
     facts["awaits_backup"] = awaits_backup(context, guest)
     if unstarted := context.index.record_of(guest).unstarted:
-        starts = requests_between(context.view, guest, 0, FOREVER_US)
-        since_last_run = takewhile(lambda start: not start.has_succeeded, reversed(starts))
-        has_failed_at_boot = any(start.requester == START_AT_BOOT for start in since_last_run)
-        facts["was_storage_late"] = has_failed_at_boot and unstarted.fields["cleared"] == "storage_returned"
+        storages = [need for need in find_failed_needs(context.index, guest) if need.breaks(Aspect.STORAGE)]
+        has_returned = any(storage.id not in context.index.ongoing for storage in storages)
+        is_active = unstarted.fields["cleared"] == "storage_returned"
+        facts["was_storage_late"] = bool(unstarted.fields["at_boot"]) and (has_returned or is_active)
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state
+        facts["was_out_of_memory"] = any(end.rule == "out-of-memory" for end in context.index.look_up(outage.ended_by))
         facts["stays_down"] = outage.stays_down
         can_be_asked = outage.stays_down == "stopped_on_request" and outage.actor not in AUTOMATIC_ACTORS
         facts["actor"] = (outage.actor or "") if can_be_asked else ""

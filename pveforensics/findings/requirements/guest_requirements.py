@@ -1,6 +1,6 @@
 """Reports the guests that should run and do not, and the unmet requirements of all guests."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from msgspec.structs import replace
@@ -24,7 +24,7 @@ from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import LAPSED_AT, Interval
+from pveforensics.model import Interval
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import RequirementPurpose, Resource, ResourceKind
 from pveforensics.outages.symptoms.stopped_guests import GuestSymptom, StillDown, SymptomFinder, SymptomKind
@@ -35,6 +35,7 @@ from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
 from pveforensics.setup.dependencies.node_defects import is_in_this_boot
 from pveforensics.setup.parts import Guest, without_port
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, HOUR
 
 
@@ -43,7 +44,6 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     dependencies = dependencies_of_view(view)
     finder = SymptomFinder(view, configuration, intervals)
     symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
-    last_errors_us = _find_last_storage_errors(intervals)
     for sid, symptom in symptoms.items():
         explanations = explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom))
         obstacles = list(map(partial(_test_against_starts, view, finder), explanations))
@@ -51,7 +51,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
-            cleared = "" if cause else _why_cleared(view, configuration, symptom, last_errors_us)
+            cleared = "" if cause else _why_cleared(view, configuration, symptom)
             yield from _missing_start(view, symptom, cause, cleared, is_managed=finder.is_managed(sid))
         yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
@@ -165,46 +165,15 @@ def _is_unapplied_bridge(view: TimelineIndex, resource: Resource) -> bool:
     return any(edit.name == resource.name and edit.evidence[0].path.endswith(".new") for edit in added if edit.evidence)
 
 
-def _find_last_storage_errors(intervals: Sequence[Interval]) -> dict[tuple[str, str], int]:
-    """Return when the errors of each storage stopped, by its node and ID. It is FOREVER_US while they continue."""
-    last_errors_us: dict[tuple[str, str], int] = {}
-    for outage in intervals:
-        if outage.qualified_state != "storage.offline":
-            continue
-        last_us = outage.end.us if outage.end else int(outage.fields.get(LAPSED_AT) or FOREVER_US)
-        for storage in outage.fields.get("ids", "").split():
-            last_errors_us[outage.node, storage] = max(last_us, last_errors_us.get((outage.node, storage), 0))
-    return last_errors_us
-
-
-def _has_storage_returned(guest: Guest, symptom: GuestSymptom, last_errors_us: Mapping[tuple[str, str], int]) -> bool:
-    """Return whether the storage that a start lacked has stopped failing since. The repair still checks it first."""
-    task = symptom.failed_starts[-1]
-    if task.start is None or not TaskError.of_task(task).is_one_of("errors_about_late_storage"):
-        return False
-    last_us = max((last_errors_us.get((symptom.node, disk.storage), 0) for disk in guest.disks), default=0)
-    return task.start.us <= last_us < FOREVER_US
-
-
-def _why_cleared(
-    view: TimelineIndex,
-    configuration: Configuration,
-    symptom: GuestSymptom,
-    last_errors_us: Mapping[tuple[str, str], int],
-) -> str:
-    """Return `storage_returned` or `corrected` if what the last start lacked is there now, or an empty string."""
+def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:
+    """Return `storage_returned` or `corrected` if the collected state has what the last start lacked, or else nothing."""
     guest = configuration.guests.get(symptom.guest)
-    if guest is None or not symptom.failed_starts or symptom.still_down is not StillDown.SHOWN:
-        return ""
-    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
-    is_shown_by_output = bool(symptom.evidence) and any(statuses)
-    if not is_shown_by_output and _has_storage_returned(guest, symptom, last_errors_us):
-        return "storage_returned"
-    if not symptom.evidence:
+    if guest is None or not symptom.failed_starts or not symptom.evidence:
         return ""
     error = TaskError.of_task(symptom.failed_starts[-1])
     if error.is_one_of("errors_about_locks"):
         return "" if guest.lock else "corrected"
+    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
     if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
         return "storage_returned"
     return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""
@@ -220,6 +189,7 @@ def _missing_start(
     is_abandoned = symptom.is_trial and all(end_of_logs_us(view) - failed.us > HOUR for failed in attempts)
     fields = {
         "guest": symptom.guest,
+        "at_boot": "yes" if _has_failed_at_boot(view, symptom.guest) else "",
         "symptom": str(symptom.kind),
         "managed": "yes" if is_managed else "no",
         "down": str(StillDown.NOT_SHOWN if is_abandoned else symptom.still_down),
@@ -233,6 +203,11 @@ def _missing_start(
     errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])
     lines = distinct_lines(*errors, *symptom.evidence)
     yield Interval(f"guest:{symptom.guest}@{symptom.node}", "unstarted", symptom.since, None, fields, lines)
+
+
+def _has_failed_at_boot(view: TimelineIndex, guest: str) -> bool:
+    starts = [task for task in requests_between(view, guest, 0, FOREVER_US) if task.type in STARTING_TASKS]
+    return any(last.is_start_at_boot and last.has_failed for last in starts[-1:])
 
 
 def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:
