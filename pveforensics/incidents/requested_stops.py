@@ -60,8 +60,7 @@ class RequestedStops:
                 return replace(unplanned, is_repair=True), repaired
             if failure := _failed_operation(stop, naming):
                 return unplanned, failure
-            blocker = _late_failed_return(stop, naming) or self._quorum_lost_at_stop(stop)
-            blocker = blocker or _awaited_storage(stop, naming)
+            blocker = self._blocker_after_request(stop, naming)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown)
@@ -86,6 +85,9 @@ class RequestedStops:
         back = shutdown.end or stop.down_to
         losses = self._quorum_losses.touching(*open_span(stop.down_from, back.plus(60) if back else None))
         return next((loss for loss in losses if _has_waited_for(loss, stop)), None)
+
+    def _blocker_after_request(self, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+        return _late_failed_return(stop, naming) or self._quorum_lost_at_stop(stop) or _awaited_storage(stop, naming)
 
     def _blocker_after_boot(self, stop: GuestOutage, shutdown: Finding, naming: SpanIndex[Finding]) -> Finding | None:
         return (

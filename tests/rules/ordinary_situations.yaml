@@ -275,7 +275,7 @@
   rule: slow-storage
   example: a transaction group hangs
   lines: *quiet
-  page: [had stalled storage I/O (ZFS storage) at]
+  page: [had stalled storage I/O (ZFS storage) by]
   status: Recovery not confirmed
 - situation: space is freed on a share without a line
   rule: share-full

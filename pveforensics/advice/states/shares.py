@@ -43,19 +43,25 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
     running = running_guests(context)
     with_local_fault = {node for finding in context.open_findings(*_LOCAL_FAULTS) for node in finding.nodes}
     full = {finding.subject for finding in context.open_findings("share-full")}
-    lacking_a_part = {need.fields["user"] for need in matches_of(context.open_findings(REQUIREMENT_RULE), "need")}
-    damaged = {name for finding in context.open_findings("filesystem-damaged") for name in finding.storages}
-    destroyed = {loss.subject for loss in matches_of(context.open_findings("destroyed-storage"), "loss")}
+    explained = _storages_with_own_repair(context)
     rules = ("nas-not-responding", "storage-offline", "share-mount-stale")
     for outage, findings in open_faults(context, *rules):
         is_explained = outage.node in with_local_fault and outage.fields["kind"] not in _MOUNTED_BY_PVE
-        is_explained |= outage.subject in lacking_a_part or outage.subject in destroyed
-        is_explained |= outage.fields["storage"] in damaged
+        is_explained |= outage.subject in explained
         has_responded = outage.end is not None and outage.subject in full
         if outage.fields["how"] == "stale" or _may_be_stale(context, outage):
             yield _stale_mount(context, outage, findings, running)
         elif not is_explained and not has_responded:
             yield from _unavailable_shares(context, outage, findings)
+
+
+def _storages_with_own_repair(context: StateContext) -> set[str]:
+    """Return the storages that lack a part, were destroyed or are on a damaged file system."""
+    lacking_a_part = {need.fields["user"] for need in matches_of(context.open_findings(REQUIREMENT_RULE), "need")}
+    destroyed = {loss.subject for loss in matches_of(context.open_findings("destroyed-storage"), "loss")}
+    faults = matches_of(context.open_findings("filesystem-damaged"), "fs")
+    damaged = {f"storage:{name}@{fault.node}" for fault in faults for name in fault.fields.get("ids", "").split()}
+    return lacking_a_part | destroyed | damaged
 
 
 def _lost_targets(context: StateContext) -> Iterator[Need]:

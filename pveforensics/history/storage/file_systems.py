@@ -31,6 +31,7 @@ _EXT4_CORRUPTION = LazyPattern(
     r"EXT4-fs error .*(?:deleted inode referenced|bad entry in directory|checksum invalid|failed checksum"
     r"|bad header/extent|bad extra_isize|bad block bitmap checksum|bitmap and bg descriptor inconsistent)"
 )
+_FAILED_POLLS = ("storage.unreachable", "storage.content_directory_failed")
 _BROKEN = LazyPattern(r"Input/output error|Read-only file system")
 _MOUNT_US = MINUTE
 """ext4 warns of recorded errors before it replays its journal, and logs the mount afterward."""
@@ -103,14 +104,10 @@ def _end_if_unmounted(episodes: NodeEpisodes, key: tuple[str, ...], before_us: i
 
 def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | None) -> dict[str, str]:
     """Return the guest that is the `owner` of a file system, or its `mount` and the `ids` of the storages on it."""
-    mounts, setup = mount_history(view, node), setup_of(view)
+    mounts = mount_history(view, node)
     identity = mounts.identify(device, at) if at else FileSystemId()
     listed_as = mounts.final_name(device, at) if at else device
-    users = (
-        setup.users_of(setup.disk_named(node, _VOLUME_PARTITION.sub(r"\1", listed_as)), at).or_else(())
-        if listed_as
-        else ()
-    )
+    users = _users_of_device(view, node, listed_as, at)
     mount = min(_names_of(users, ResourceKind.MOUNT), key=len, default=identity.path)
     listed_owner = "" if mount else only_name(_names_of(users, ResourceKind.GUEST))
     # A start activates the volumes of a guest, which then get the first free numbers.
@@ -118,9 +115,8 @@ def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | No
         listed_owner = ""
     owner = "" if mount else identity.container or listed_owner
     ids = _names_of(users, ResourceKind.STORAGE) or _storages_below(view, node, identity.path, at)
-    if not ids and not mount and is_partition(device) and at is not None:
-        ids = _storages_with_io_errors(view, node, at)
-        mount = only_name({each.required_mount_point for each in setup.storages_on(node, at) if each.id in ids})
+    if not (ids or mount):
+        ids, mount = _place_by_io_errors(view, node, device, at)
     return {
         "listed_as": listed_as,
         "mount": mount,
@@ -129,6 +125,11 @@ def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | No
         "ids": " ".join(sorted(ids)),
         "place": "guest" if owner else mount,
     }
+
+
+def _users_of_device(view: TimelineIndex, node: str, name: str, at: Instant | None) -> Sequence[Resource]:
+    setup = setup_of(view)
+    return setup.users_of(setup.disk_named(node, _VOLUME_PARTITION.sub(r"\1", name)), at).or_else(()) if name else ()
 
 
 def guests_with_errors(view: TimelineIndex, node: str, start: Instant, end: Instant | None) -> set[str]:
@@ -147,13 +148,15 @@ def _storages_below(view: TimelineIndex, node: str, mount: str, at: Instant | No
     return [storage.id for storage in directories if f"{storage.options.get('path')}/".startswith(f"{mount}/")]
 
 
-def _storages_with_io_errors(view: TimelineIndex, node: str, since: Instant) -> list[str]:
-    """Return the directory storages whose next polls failed with the errors of a broken file system."""
-    errors = view.events_between(
-        node, since.us, since.us + MINUTE, "storage.unreachable", "storage.content_directory_failed"
-    )
+def _place_by_io_errors(view: TimelineIndex, node: str, device: str, since: Instant | None) -> tuple[list[str], str]:
+    """Return the directory storages whose next polls failed as on a broken file system, and their mount point."""
+    if since is None or not is_partition(device):
+        return [], ""
+    errors = view.events_between(node, since.us, since.us + MINUTE, *_FAILED_POLLS)
     paths = {error.fields.get("dir", "") for _, error in errors if _BROKEN.search(error.text)}
-    return sorted({name for path in paths for name in storages_with_path(view, node, path, since)})
+    ids = sorted({name for path in paths for name in storages_with_path(view, node, path, since)})
+    storages = setup_of(view).storages_on(node, since)
+    return ids, only_name({storage.required_mount_point for storage in storages if storage.id in ids})
 
 
 def _mounts_after(view: TimelineIndex, fault: Interval) -> list[MountChange]:

@@ -381,18 +381,20 @@ def _guests_on_storages(
     """
     fields = _guests_of_node(users, records, outage)
     is_overdue = any(_has_failed_to_start(view, sid, outage) for sid in users)
-    waiting = {sid for sid, stop in off.items() if is_overdue and _is_only_for(stop, outage)}
-    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in off or sid in waiting)
+    spared = {sid for sid, stop in off.items() if not (is_overdue and _is_only_for(stop, outage))}
+    fields["guests"] = " ".join(sid for sid in fields["guests"].split() if sid not in spared)
     if users:
-        # An administrator shuts down the guests of a storage before doing maintenance on it.
-        is_prepared = any(_lead_us(stop, outage) <= _MAINTENANCE_US for stop in off.values())
-        is_maintenance = is_prepared and off.keys() >= users.keys()
-        fields["holds"] = "resting" if is_maintenance and not is_overdue else "guests"
+        is_maintenance = not is_overdue and _was_prepared(outage, off) and off.keys() >= users.keys()
+        fields["holds"] = "resting" if is_maintenance else "guests"
     elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
-        fields["holds"] = (
-            "nothing" if setup_of(view).has_all_guests and not _were_disks_moved(view, outage) else "perhaps"
-        )
+        is_unused = setup_of(view).has_all_guests and not _were_disks_moved(view, outage)
+        fields["holds"] = "nothing" if is_unused else "perhaps"
     return fields
+
+
+def _was_prepared(outage: Interval, off: Mapping[str, Interval]) -> bool:
+    """Return whether a guest was shut down for it, as an administrator does before maintenance on a storage."""
+    return any(_lead_us(stop, outage) <= _MAINTENANCE_US for stop in off.values())
 
 
 def _is_only_for(shutdown: Interval, outage: Interval) -> bool:

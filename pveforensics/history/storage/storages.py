@@ -330,7 +330,7 @@ def _start_with_stated_silence(outage: Episode, event: Event) -> None:
         return
     silent_since = event.at.plus(-int(seconds))
     if silent_since.us < outage.start.us:
-        outage.start = silent_since
+        outage.start = silent_since.meant_as(Meaning.DETECTED) if event.kind == "hung_task" else silent_since
         outage.fields["dated_by"] = "timeout"
 
 

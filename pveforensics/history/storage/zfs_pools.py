@@ -21,25 +21,27 @@ _LONGEST_PAUSE_US = 5 * MINUTE
 
 def end_suspension(view: TimelineIndex, outage: Interval) -> Interval:
     """End a suspension with its last sign if a disk came back. That resumes no pool, and `zpool clear` may log nothing."""
-    node, start, end_of_log = outage.node, outage.start, view.last_sign(outage.node)
-    if outage.fields["how"] != "suspended" or outage.end or start is None or end_of_log is None:
+    if outage.fields["how"] != "suspended" or outage.end or outage.start is None:
         return outage
-    statuses = (status.fields for status in view.snapshots_of(node, "zpool_status", "zpool_list"))
-    is_listed = any((each.get("pool"), each.get("state")) == (outage.fields["pool"], "SUSPENDED") for each in statuses)
-    returns = view.events_between(node, start.us + 1, FOREVER_US, *_RETURNS)
-    stalls = [(at, stall.last or at) for at, stall in view.events_between(node, start.us, FOREVER_US, *_STALLS)]
-    recently = end_of_log.plus(-_LONGEST_PAUSE_US / SECOND)
-    is_stalled = any(last >= recently for _, last in stalls) or find_timed_out(view, node, recently, None)
-    if is_listed or is_stalled or not returns:
+    returns = view.events_between(outage.node, outage.start.us + 1, FOREVER_US, *_RETURNS)
+    if not returns or _is_still_suspended(view, outage.node, outage.fields["pool"]):
         return outage
     end, back = returns[0]
-    for first, last in stalls:
-        if first.us - end.us <= _LONGEST_PAUSE_US:
-            end = max(end, last)
-    fields = {**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE}
-    return replace(
-        outage, end=end.meant_as(Meaning.LAST_LINE), fields=fields, evidence=(*outage.evidence, *back.evidence)
-    )
+    for at, stall in view.events_between(outage.node, outage.start.us, FOREVER_US, *_STALLS):
+        if at.us - end.us <= _LONGEST_PAUSE_US:
+            end = max(end, stall.last or at)
+    fields, lines = {**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE}, (*outage.evidence, *back.evidence)
+    return replace(outage, end=end.meant_as(Meaning.LAST_LINE), fields=fields, evidence=lines)
+
+
+def _is_still_suspended(view: TimelineIndex, node: str, pool: str) -> bool:
+    """Return whether the collected state shows that, or I/O is still blocked at the end of the log."""
+    statuses = (status.fields for status in view.snapshots_of(node, "zpool_status", "zpool_list"))
+    end_of_log = view.last_sign(node)
+    if end_of_log is None or any((each.get("pool"), each.get("state")) == (pool, "SUSPENDED") for each in statuses):
+        return True
+    since = end_of_log.plus(-_LONGEST_PAUSE_US / SECOND)
+    return bool(view.events_between(node, since.us, FOREVER_US, *_STALLS) or find_timed_out(view, node, since, None))
 
 
 def with_export(view: TimelineIndex, outage: Interval) -> Interval:

@@ -194,12 +194,17 @@ def _end_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -> 
         at = at.meant_as(Meaning.DETECTED) if len(group) == 1 and len(first.nodes) > 1 else at
         lines = lines_of_end(index, at, group)
         return _entry(Edge.RECOVERY, at, group, lines, weight) if first.headline.recovered else None
-    if first.ending is Ending.INTERRUPTED or at.meaning.is_earliest or at.us - first.start.us < MINUTE:
+    if not _is_last_of_long_series(first, at):
         return None
     if any(is_logged_again(index, each) or recurs_until_end(index, each) for each in group):
         return None
     at = max((each.end for each in group if each.end), default=at)
     return _entry(Edge.LAST_MESSAGE, at, group, lines_of_end(index, at, group), weight)
+
+
+def _is_last_of_long_series(failure: Finding, end: Instant) -> bool:
+    is_message = failure.ending is not Ending.INTERRUPTED and not end.meaning.is_earliest
+    return is_message and failure.start is not None and end.us - failure.start.us >= MINUTE
 
 
 def _working_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -> Entry:

@@ -74,6 +74,7 @@ def _find_effects(logs: LogContext, incident: AssessedIncident, chain: Sequence[
     candidates = []
     for finding in filter(is_failure, view.findings):
         matters = finding is later or finding.id in logs.ongoing or _is_serious(incident, finding, effects)
+        matters |= _has_same_obstacle(finding, view.head)
         is_in_impact = bool(finding.guests) and in_impact.issuperset(finding.guests)
         if matters and not (
             is_in_impact or _is_noise(logs, view, finding) or _has_later_run(finding, by_jobs[finding.jobs])
@@ -87,6 +88,10 @@ def _find_guests_with_harmed_data(incident: AssessedIncident) -> set[str]:
     """Return the guests that came back with old data or ran twice, which the impact states."""
     guests = {row.guest for row in incident.impact if row.data_age_s or row.restart == "doubled"}
     return guests | {known.guest for known in incident.aggravations if known.harm is AddedHarm.SECOND_COPY}
+
+
+def _has_same_obstacle(job: Finding, head: Finding) -> bool:
+    return bool(job.jobs and job.error_kind) and job.error_kind == head.error_kind
 
 
 def _is_separate_stop(failure: Finding, head: Finding) -> bool:
@@ -103,8 +108,7 @@ def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collectio
     if failure.class_ == "network_failure" and failure.headline.about == "guests":
         # Nothing else names these guests, or says why they stayed out.
         return not set(failure.guests).issubset(head.guests) or end_us(failure) > end_us(head)
-    has_same_obstacle = bool(failure.jobs and failure.error_kind) and failure.error_kind == head.error_kind
-    if has_same_obstacle or _is_separate_stop(failure, head):
+    if _is_separate_stop(failure, head):
         return True
     if head.class_ == "resource_exhaustion" and failure.id in effects and failure.rule in _LASTING_HARM_OF_FULL_DISK:
         return True

@@ -1,10 +1,14 @@
 """Which storage failed, where that came from, whom it blocked, and whether it is over."""
 
+from pathlib import Path
+
 import pytest
 from support.bundles.repair_logs import START
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog, downtimes_of
 from support.checks.case_facts import fields_of, found_status, headline_rules, leading_impact
+from support.shared_cases import shared_case
 
+EPISODES = Path(__file__).parents[2] / "drills/episodes"
 STORAGE_FILE = "alpha/etc/pve/storage.cfg"
 POOL = "zfspool: tank\n\tpool tank\n\tcontent images,rootdir\n"
 DIRECTORY = "dir: {0}\n\tpath /mnt/{0}\n\tcontent images\n\tis_mountpoint yes\n\n"
@@ -166,3 +170,17 @@ def test_a_vm_that_is_woken_twice_a_day_had_no_outage():
         log.run(second, second + 1, "qmresume", 100)
     case = log.analyze()
     assert (found_status(case), headline_rules(case), case.repairs) == ("no_failure", set(), ())
+
+
+@pytest.mark.parametrize(
+    ("name", "guests", "status", "facts"),
+    [
+        ("3/17-pool-renamed", {"vm:101", "ct:121"}, "recovered", {"pool": "tank", "imported_as": "tank-ssd"}),
+        ("4/16-bulk-copy-starves-vm", {"vm:102"}, "ongoing", {"ids": "datadisk", "devices": "sdb1"}),
+        ("4/42-pool-suspended", {"vm:101"}, "unknown", {"how": "suspended", "closed_by": "last_message"}),
+    ],
+)
+def test_a_recorded_failure_has_its_storage_guests_and_status(name, guests, status, facts):
+    case = shared_case(EPISODES / f"customers-{name}" / "cluster.tgz")
+    assert (set(leading_impact(case)), case.summary.status) == (guests, status)
+    assert any(facts.items() <= state.fields.items() for state in case.history.intervals)
