@@ -30,22 +30,24 @@ def add_state_at_end(case: Case) -> Case:
     unconfirmed = dict.fromkeys(finding.id for finding in case.findings if is_unconfirmed(index, finding))
     decidable = (finding for finding in case.findings if finding.id not in unconfirmed)
     ongoing = [finding for finding in decidable if is_failing(index, finding, by_name)]
-    ongoing_ids = {finding.id for finding in ongoing}
-    guests = tuple(_with_blockers(index, guest, ongoing_ids) for guest in find_guests_at_end(index, nodes, ongoing))
+    guests = _with_blockers(index, find_guests_at_end(index, nodes, ongoing), ongoing)
     homes = find_nodes_of_guests(index, guests)
     at_end = AtEnd(_time_of_states(index, nodes), tuple(each.id for each in ongoing), nodes, guests, guest_nodes=homes)
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
     findings = tuple(
         replace(each, end=None, logged_end=each.end) if each.id in unresolved else each for each in case.findings
     )
-    ongoing_ids |= unresolved
+    ongoing_ids = unresolved.union(at_end.ongoing)
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
     return replace(case, findings=findings, at_end=replace(at_end, unconfirmed=tuple(unconfirmed)))
 
 
-def _with_blockers(index: CaseIndex, state: GuestAtEnd, ongoing: set[str]) -> GuestAtEnd:
-    is_down = state.state is GuestState.DOWN
-    return replace(state, blockers=find_blockers(index, state.guest, ongoing)) if is_down else state
+def _with_blockers(index: CaseIndex, guests: Iterable[GuestAtEnd], ongoing: list[Finding]) -> tuple[GuestAtEnd, ...]:
+    ids = {failure.id for failure in ongoing}
+    return tuple(
+        replace(guest, blockers=find_blockers(index, guest.guest, ids)) if guest.state is GuestState.DOWN else guest
+        for guest in guests
+    )
 
 
 def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:

@@ -175,13 +175,20 @@ def _write_state(index: CaseIndex, incident: AssessedIncident, status: Status, h
             each.guests: each for each in of_data if each.jobs and each.id in index.ongoing and not has_left_data(each)
         }
         of_data = [each for each in of_data if each not in failing.values()]
-    stated = {failure.id for failure in incident.view.group} if incident.main.last.ongoing else set()
-    stated.update(failure.id for group in list_stated_effects(incident) for failure in group)
-    if incident.cause.reason or incident.trigger or incident.view.head.headline.detail:
-        stated.update(failure.id for failure in incident.view.group if failure.course is Course.EVENT)
     others = [finding for finding in findings if finding not in of_data]
-    state = write_status(index, status, others, headlines.rows_of(incident), stated, are_guests_back=is_partial)
+    state = write_status(
+        index, status, others, headlines.rows_of(incident), _find_stated(incident), are_guests_back=is_partial
+    )
     return [*state_age(index, incident), *state]
+
+
+def _find_stated(incident: AssessedIncident) -> set[str]:
+    """Return the IDs of the failures that the headline states as lasting, or as events with their reason."""
+    view = incident.view
+    has_reason = bool(incident.cause.reason or incident.trigger or view.head.headline.detail)
+    main = (each for each in view.group if incident.main.last.ongoing or (has_reason and each.course is Course.EVENT))
+    effects = (failure for group in list_stated_effects(incident) for failure in group)
+    return {failure.id for failure in (*main, *effects)}
 
 
 def write_top(

@@ -47,13 +47,18 @@ def _find_delay(index: CaseIndex, outage: GuestOutage) -> Iterator[StartDelay]:
     boot = index.series(f"node:{node}", "running").starts.first_after(start)
     if boot is None or boot.start is None or end.us - boot.start.us <= _STARTUP_US:
         return
+    for blocker in _find_blockers_after_boot(index, outage, node, (boot.start, end))[:1]:
+        yield StartDelay(blocker, outage, boot.start)
+
+
+def _find_blockers_after_boot(
+    index: CaseIndex, outage: GuestOutage, node: str, wait: tuple[Instant, Instant]
+) -> list[Finding]:
     obstacles = list(filter(is_failure, index.look_up(outage.obstacles)))
     if any(has_failed_to_start(obstacle) and node not in obstacle.nodes for obstacle in obstacles):
-        return  # The guest had been moved away, so it was not waiting for this node.
+        return []  # The guest had been moved away, so it was not waiting for this node.
     losses = [loss for loss in obstacles if loss.class_ == "quorum_loss" and node in loss.nodes]
-    has_waited = losses and DowntimeReason.NO_QUORUM in outage.reasons
-    for blocker in (losses if has_waited else _find_missed_storages(obstacles, boot.start, end))[:1]:
-        yield StartDelay(blocker, outage, boot.start)
+    return losses if losses and DowntimeReason.NO_QUORUM in outage.reasons else _find_missed_storages(obstacles, *wait)
 
 
 def _find_missed_storages(obstacles: Sequence[Finding], booted: Instant, started: Instant) -> list[Finding]:
