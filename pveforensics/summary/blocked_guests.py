@@ -6,7 +6,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, lines_of, quoted_reason
 from pveforensics.model import Finding
-from pveforensics.model.wording import guest_label, list_guests, name_guests
+from pveforensics.model.wording import list_guests
 from pveforensics.summary.clauses import in_mid_sentence, write_clause
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.sentences import Sentence
@@ -26,19 +26,18 @@ def choose_blockers(
 
 def state_blockers(index: CaseIndex, guests: Sequence[str], blockers: Mapping[str, Finding]) -> Iterator[Sentence]:
     """Yield a sentence for each reason, to follow the one that says that the `guests` are down."""
-    reasons = ((_word_blocker(index, guest, blockers[guest], "it"), guest) for guest in guests if guest in blockers)
-    for blocked in group_by_key(reasons).values():
+    reasons = ((_word_blocker(index, guest, blockers[guest]), guest) for guest in guests if guest in blockers)
+    for predicate, blocked in group_by_key(reasons).items():
         pronoun = "It" if len(guests) == 1 else "They"
         subject = pronoun if len(blocked) == len(guests) else list_guests(blocked)
-        predicate = _word_blocker(index, blocked[0], blockers[blocked[0]], "it" if len(blocked) == 1 else "each")
         lines = [line for guest in blocked for line in lines_of([blockers[guest]])[:1]]
         yield Sentence(f"{subject} {predicate}", further_lines=lines)
 
 
-def _word_blocker(index: CaseIndex, guest: str, blocker: Finding, pronoun: str) -> str:
+def _word_blocker(index: CaseIndex, guest: str, blocker: Finding) -> str:
+    if blocker.class_ == "stuck_lock":
+        return "cannot start until the lock is released"
     if not is_failed_start(blocker):
-        if name_guests(blocker.headline.subject) == guest_label(guest):
-            return f"cannot start while {pronoun} {blocker.headline.now}"
         return f"cannot start while {in_mid_sentence(write_clause([blocker], 'present', index), index.nodes)}"
     reason = word_reason([blocker]) or _word_error(index, blocker)
     unstarted = index.record_of(guest).unstarted

@@ -87,7 +87,8 @@ def write_status(
     """Return the state of all nodes, and of these findings and the guests of these rows. The title has the `stated` ones."""
     nodes, guests = label_nodes(index, rows), label_guests(index, findings, rows)
     blockers = dict(choose_blockers(index, guests, stated))
-    stated = {*stated, *(blocker.id for blocker in blockers.values())}
+    # The sentence on a guest repeats the words of its blocker, unless that is a lock.
+    stated = {*stated, *(blocker.id for blocker in blockers.values() if blocker.class_ != "stuck_lock")}
     sentences = [
         *_state_failures(index, group_lasting_failures(index, findings, stated)),
         *_state_nodes(index, nodes, _BAD_NODES),
