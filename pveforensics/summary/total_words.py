@@ -81,7 +81,8 @@ def date_lasting_failure(total: SubjectTotal) -> str:
     if start is None:
         return ""
     when = since_time(with_bound(start, total.last.start_bound)) if total.has_onset else f" as of {start.utc_words()}"
-    return f"{when} for the {ordinal_word(count)} time" if count > 1 else when
+    is_repeat = count > 1 and total.last.kind != "lock"  # Each lock has its own origin.
+    return f"{when} for the {ordinal_word(count)} time" if is_repeat else when
 
 
 def describe_guests(guests: Sequence[SubjectTotal]) -> str:

@@ -2,7 +2,7 @@ id: incomplete-guest
 stage: guests
 goal: Replace the incomplete disks of {guest}.
 cautions:
-  - Do not start {guest}, and turn off its start at boot. A failed task left its disks incomplete, and an unlock does not repair them.
+  - Do not start {guest}, and turn off its start at boot. A task did not finish writing its disks, and an unlock does not repair them.
 forbids: ["{tool} start {vmid}", "ha-manager set {guest} --state started"]
 tested: {extent: none, limits: "No import has failed in the lab."}
 steps:
@@ -11,7 +11,7 @@ steps:
     on: "{node}"
     command: "{tool} status {vmid}; pvenode task list --source all --vmid {vmid} --limit 50"
     expect: "`status: stopped`. The failed task is listed, and no later creation, restore, rollback or start is running or has ended with `OK` or `WARNINGS`."
-    otherwise: Stop, and collect again. If it was only started, save its new data, and check its file systems.
+    otherwise: Stop, wait for any running task, and collect again. If it was only started, save its new data, and check its file systems.
   - role: protect
     text: Keep HA from starting {guest}.
     on: "{node}"

@@ -8,6 +8,7 @@ cautions:
   - {text: "Do not start {guest} before you repeat the rollback. Its disks can be from different times.", when: lock=rollback}
   - {text: "Do not start {guest}, and turn off its start at boot. Its disks are incomplete unless its creation, import, restore or clone has finished.", when: lock=create|import|clone}
   - {text: "Do not start {guest}. Its removal has begun, and disks may be missing.", when: lock=destroyed}
+  - {text: "Do not unlock {guest} while its HA state is `started`, because HA would start it with incomplete disks.", when: [is_incomplete, is_ha], unless: is_stale}
   - {text: "Do not delete a copy of a disk of {guest} until the guest works again. The interrupted task may have left a partial copy beside the complete one.", when: lock=migrate|disk}
 forbids:
   - {text: "{tool} start {vmid}", when: is_incomplete}
@@ -180,6 +181,7 @@ steps:
     command: "qm resume {vmid}"
     when: lock=suspending
 afterward:
+  - {text: "If {guest} has disks on ZFS, check both nodes for a leftover `__migration__` snapshot or a partial copy, which can make the next migration fail.", when: lock=migrate}
   - {text: "Back up {guest} again.", when: lock=backup, unless: allows_fuse}
   - {text: "Back up {guest} again while it is shut down, because a backup can leave a running container with FUSE mounts frozen.", when: [lock=backup, allows_fuse]}
   - {text: "Check {failing_disks:disk|disks} {failing_disks} before that backup, because a full read strains a disk that has errors.", when: [lock=backup, failing_disks]}

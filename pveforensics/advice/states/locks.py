@@ -24,13 +24,12 @@ _LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "import", "clone", "
 
 def find_stale_locks(context: StateContext) -> Iterator[Need]:
     """Yield a need for each reported lock, unless a task holds it or the guest's configuration no longer has it."""
-    reported = (finding for finding in context.open_findings(*_RULES) if not _may_be_held(finding))
-    findings = group_by_key((guest, finding) for finding in reported for guest in finding.guests)
+    findings = group_by_key((guest, finding) for finding in context.open_findings(*_RULES) for guest in finding.guests)
     configured = _locks_by_guest(context, "set")
     refusing = _locks_by_guest(context, "met")
     for guest, about_guest in findings.items():
         lock = configured.get(guest) if guest in context.configuration.guests else refusing.get(guest)
-        if lock is not None and lock.fields["held"] != "yes":
+        if lock is not None and not _is_held(lock, about_guest):
             yield _need(context, guest, lock, about_guest)
     for guest, lock in configured.items():
         failures = context.index.failures_naming(guest)
@@ -38,8 +37,12 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
             yield Need("migrated-copy", guest, context.guest_facts(guest), failures, settles=(guest,))
 
 
-def _may_be_held(finding: Finding) -> bool:
-    return any(lock.fields.get("why") in ("no_end", "storage") for lock in matches_of([finding], "lock"))
+def _is_held(lock: Interval, findings: Sequence[Finding]) -> bool:
+    """Return whether a task likely holds a lock. For one whose end is overdue, the repair asks for the task list."""
+    whys = {each.fields.get("why") for each in matches_of(findings, "lock")}
+    if lock.fields["held"] == "yes":
+        return lock.state == "set" or "no_end" not in whys
+    return lock.fields["held"] != "no" and "storage" in whys
 
 
 def find_incomplete_guests(context: StateContext) -> Iterator[Need]:
@@ -50,7 +53,7 @@ def find_incomplete_guests(context: StateContext) -> Iterator[Need]:
     collected = (need for need in find_stale_locks(context) if need.is_collected)
     locked = {need.subject for need in collected if need.facts["is_incomplete"]}
     locked |= {guest for guest, lock in _locks_by_guest(context, "set").items() if lock.fields["held"] == "yes"}
-    failed = (task.guest for task in guest_requests(context.view) if task.has_failed and _writes_disks(task))
+    failed = (task.guest for task in guest_requests(context.view) if not task.has_succeeded and _writes_disks(task))
     for guest in sorted(set(failed) - locked):
         failures = list(filter(context.gate.is_open, context.index.failures_naming(guest)))
         task = _find_unfinished_write(requests_between(context.view, guest, 0, FOREVER_US))
@@ -81,7 +84,7 @@ def _find_unfinished_write(tasks: Sequence[GuestRequest]) -> GuestRequest | None
         elif lock := lock_in_error(task.status):
             if last_failed and lock in last_failed.definition.locks and (last_failed.end or last_failed.at) <= task.at:
                 unfinished = last_failed
-        elif task.has_failed and _writes_disks(task):
+        elif _writes_disks(task):
             last_failed = task
     return unfinished
 

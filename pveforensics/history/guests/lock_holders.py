@@ -43,6 +43,7 @@ LOCKS_OF_COMMANDS = ("mounted", "fstrim")
 """`pct` sets these without a task."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
 _ERRORS_BEFORE_BACKUP = ("could not activate storage", "can't acquire lock")
+_JOB_ERRORS = "job errors"
 _STEPS_OF_BACKUP = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
 
 
@@ -150,7 +151,7 @@ def _backups_of_guests(view: TimelineIndex, node: str, jobs: Sequence[NodeTask])
 
 
 def _with_result(backup: NodeTask, at: Instant, result: Event) -> NodeTask:
-    status = "OK" if result.kind == "backup.guest_end" else result.fields.get("reason") or "job errors"
+    status = "OK" if result.kind == "backup.guest_end" else result.fields.get("reason") or _JOB_ERRORS
     ended = replace(backup, end=at, status=status, reason=unwrap_reason(status), evidence=result.evidence[:1])
     return replace(ended, unfinished=False, lacks_result=False, has_only_start=False)
 
@@ -199,13 +200,12 @@ def find_holder(view: TimelineIndex, node: str, vmid: str, lock: str, at: Instan
     """Return the task that can have held a lock at a time, or else the last one, unless the lock was set again since."""
     running, by_start = _index_holders(view, node, vmid, lock)
     last = by_start.last_until(at.us)
-    if last is None:
-        return None
     # A task that got the lock and released it shows that no earlier one still had it.
-    if last.ending is not TaskEnding.DONE:
-        last = max(running.around(at), key=lambda holder: holder.task.start_us, default=last)
+    released_us = last.task.start_us if last and last.ending is TaskEnding.DONE else 0
+    at_work = (holder for holder in running.around(at) if holder.task.start_us >= released_us)
+    last = max(at_work, key=lambda holder: holder.task.start_us, default=last)
     manual = when_locked_manually(view, node, vmid, at)
-    return None if manual and manual.us > last.span[1] else last
+    return None if last and manual and manual.us > last.span[1] else last
 
 
 @remembered
@@ -213,7 +213,9 @@ def _index_holders(
     view: TimelineIndex, node: str, vmid: str, lock: str
 ) -> tuple[SpanIndex[LockHolder], TimeSequence[LockHolder]]:
     holders = holders_of(view, node, vmid, lock)
-    return SpanIndex(holders, lambda holder: holder.span), TimeSequence(holders, lambda holder: holder.task.start)
+    # A backup that reports only "job errors" has either been refused or has unlocked its guest.
+    certain = [holder for holder in holders if holder.task.reason != _JOB_ERRORS]
+    return SpanIndex(holders, lambda holder: holder.span), TimeSequence(certain, lambda holder: holder.task.start)
 
 
 def has_met_task_at_work(view: TimelineIndex, refused: NodeTask) -> bool:

@@ -40,11 +40,8 @@ from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
-from pveforensics.sources.task_types import (
-    LOCK_CHECKING_TASKS,
-    noun_of_task,
-)
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.sources.task_types import LOCK_CHECKING_TASKS, noun_of_task
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 _WORDS: Mapping[str, Mapping[str, str]] = read_table(__file__, "lock_origins.toml")
 _MOST_CITED = 4
@@ -52,6 +49,7 @@ _SHUTDOWNS = ("qmshutdown", "vzshutdown")
 _STOPS = ("qmstop", "vzstop")
 _SHUTDOWN_POLL_US = 3 * SECOND
 """A shutdown task checks every second whether its guest has ended, and then cleans up."""
+_OVERDUE_US = 3 * HOUR
 TAKEN_AT = "taken_at"
 """The field with the time at which a lock was taken, in microseconds, or 0 if that is unknown."""
 STOPPED_AT = "stopped_at"
@@ -130,10 +128,10 @@ def _name_operation(view: TimelineIndex, task: NodeTask, lock: str) -> str:
 def _word_implied_origin(view: TimelineIndex, lock: GuestLock) -> str:
     """Return what the name of a lock says about its origin, unless a task that no log shows can be holding it."""
     implied = _WORDS["implied"]
-    if lock.name in LOCKS_OF_COMMANDS:
-        return implied[lock.name]
     if _when_set_manually(view, lock):
         return implied["manual"]
+    if lock.name in LOCKS_OF_COMMANDS:
+        return implied[lock.name]
     operation = _WORDS["operations"].get(lock.name)
     return implied.get(lock.name, implied["other"]).format(operation=operation) if operation and lock.is_left else ""
 
@@ -183,8 +181,8 @@ def next_success(view: TimelineIndex, guest: str, name: str, after: Instant) -> 
     """Return by when the lock of a guest was gone. A boot logs its removal, but only a success shows `qm unlock`."""
     locked = find_lasting_lock(view, guest)
     later = requests_between(view, guest, after.us + 1, locked.us if locked else FOREVER_US)
-    # A container starts despite the lock of `pct mount`.
-    checking = (POWER_TASKS | LOCK_CHECKING_TASKS) - ({"vzstart"} if name == "mounted" else set())
+    # A container starts and stops despite the lock of `pct mount`.
+    checking = (POWER_TASKS | LOCK_CHECKING_TASKS) - ({"vzstart", "vzstop"} if name == "mounted" else set())
     proofs = (task for task in later if task.has_succeeded and task.type in checking)
     successes = [task.at.meant_as(Meaning.DETECTED) for task in islice(proofs, 1)]
     logged = _logged_releases(view, guest.partition(":")[2]).after(after.us)
@@ -206,9 +204,9 @@ def track_holds(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[
     ordinary = {task.fields["upid"] for task in refused if task.fields.get("ordinary")}
     offline = index_intervals(state for state in intervals if state.state == "offline")
     for lock in (lock for node in view.nodes for lock in locks_of_node(view, node)):
-        storage = _offline_target(view, lock.holder, offline)
+        storage = _offline_target(view, lock, offline)
         end, closed_by = _end_of_lock(view, lock)
-        if why := "storage" if storage else _why_stuck(view, lock, closed_by, ordinary):
+        if why := "storage" if storage else _why_stuck(view, lock, ordinary):
             fields = describe_lock(view, lock, storage) | _describe_holder(view, lock)
             fields |= {"why": why, "storage": storage, "closed_by": closed_by}
             yield Interval(f"lock:{lock.guest}@{lock.node}", "held", lock.refusals[0].at, end, fields, _lines_of(lock))
@@ -235,9 +233,10 @@ def locks_of_node(view: TimelineIndex, node: str) -> Sequence[GuestLock]:
     return locks
 
 
-def _why_stuck(view: TimelineIndex, lock: GuestLock, closed_by: ClosedBy, ordinary_upids: set[str]) -> str:
+def _why_stuck(view: TimelineIndex, lock: GuestLock, ordinary_upids: set[str]) -> str:
     """Return why a lock lasted, or an empty string for that of a task at work, and for one that a rule calls stale."""
     holder = lock.holder
+    end, closed_by = _end_of_lock(view, lock)
     is_ordinary = all(_upid_of(refusal.task) in ordinary_upids for refusal in lock.refusals)
     if lock.name == LOCK_FILE:
         is_stuck = holder is not None and _has_held_file(view, holder, lock.refusals[0], is_ordinary=is_ordinary)
@@ -245,7 +244,7 @@ def _why_stuck(view: TimelineIndex, lock: GuestLock, closed_by: ClosedBy, ordina
     if is_ordinary:
         return ""
     if holder and not lock.is_left:
-        return "" if holder.ending in (TaskEnding.DONE, TaskEnding.RUNNING) else "no_end"
+        return "no_end" if _has_broken_off(view, holder, end) else ""
     if lock.name in LOCKS_OF_COMMANDS:
         return "" if closed_by is ClosedBy.LAST_MESSAGE else "command"
     if not lock.is_left or closed_by is not ClosedBy.SUCCEEDED:
@@ -253,6 +252,14 @@ def _why_stuck(view: TimelineIndex, lock: GuestLock, closed_by: ClosedBy, ordina
     if holder is None:
         return "no_task"
     return "failed" if holder.task.stated_error else "interrupted"
+
+
+def _has_broken_off(view: TimelineIndex, holder: LockHolder, unlocked: Instant | None) -> bool:
+    """Return whether a task was cut off, or a complete log lacks its end after the unlock or for hours."""
+    if holder.ending is not TaskEnding.UNLOGGED:
+        return holder.ending not in (TaskEnding.DONE, TaskEnding.FAILED, TaskEnding.RUNNING)
+    due = unlocked or Instant(holder.task.start_us + _OVERDUE_US)
+    return view.covered(holder.task.node, Instant(holder.task.start_us), due)
 
 
 def _has_held_file(view: TimelineIndex, holder: LockHolder, refusal: RefusedTask, *, is_ordinary: bool) -> bool:
@@ -308,12 +315,14 @@ def _end_of_releasing_stop(view: TimelineIndex, holder: NodeTask) -> Instant | N
     return next((end for end in ends if 0 < holder.end.us - end.us <= _SHUTDOWN_POLL_US), None)
 
 
-def _offline_target(view: TimelineIndex, holder: LockHolder | None, offline: SpanIndex[Interval]) -> str:
-    """Return the storage to which a backup was writing, if that went offline meanwhile."""
+def _offline_target(view: TimelineIndex, lock: GuestLock, offline: SpanIndex[Interval]) -> str:
+    """Return the storage to which a backup was writing, if that was offline at a refusal or when the backup ended."""
+    holder = lock.holder
     if holder is None or holder.task.type != "vzdump" or holder.task.start is None:
         return ""
     scope = BackupRun(view, holder.task, holder.task.start).scope
-    during = (outage for outage in offline.touching(*holder.span) if outage.node == holder.task.node)
+    times = (min(refusal.at.us, holder.span[1]) for refusal in lock.refusals)
+    during = (outage for us in times for outage in offline.touching(us, us) if outage.node == holder.task.node)
     return scope.storage if scope and any(each.fields.get("storage") == scope.storage for each in during) else ""
 
 

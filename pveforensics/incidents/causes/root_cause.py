@@ -282,14 +282,14 @@ def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Find
     """Return a service that failed by itself after its node went down and lasts or delayed a guest, or a stuck lock."""
     locks = (lock for lock in view.problems if lock.rule in _STUCK_LOCKS and view.head.class_ != "stuck_lock")
     if not view.head.is_node_end:
-        return next(locks, None)
+        return max(locks, key=time_order, default=None)
     delays = {key for outage in outages for key in outage.prolonged_by}
     for problem in sorted(view.problems, key=time_order):
         is_independent = problem.class_ == "service_failure" and not view.causes_of.get(problem.id)
         matters = problem.id in delays or (problem.end is None and problem.recovered_by is None)
         if is_independent and matters and start_us(problem) > start_us(view.head):
             return problem
-    return next(locks, None)
+    return max(locks, key=time_order, default=None)
 
 
 def find_lead_up(view: IncidentView) -> list[Finding]:

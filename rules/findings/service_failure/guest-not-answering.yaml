@@ -15,7 +15,7 @@ headline:
   because: "[[{snapshot.fields.type}]]"
   reason: "{guests} stopped responding to QMP commands"
 phrases:
-  snapshot.fields.type: {qmdelsnapshot: "QEMU was busy deleting an internal qcow2 snapshot", "*": "QEMU was busy creating an internal qcow2 snapshot"}
+  snapshot.fields.type: {qmdelsnapshot: "the deletion of a disk snapshot likely blocked QEMU", "*": "the creation of a disk snapshot likely blocked QEMU"}
   guests: {"": "A virtual machine"}
 impact: {effect: hung, text: "QMP commands timed out"}
 check: "VMs that did not respond to QMP commands"
@@ -32,7 +32,7 @@ find:
   - {as: snapshot, state: task.failed, where: {guest: "{silent.fields.guest}", error: {contains: "-internal-sync' failed - got timeout"}}, on: same, between: [silent.start, silent.start], optional: true}
   - as: own_fault
     any:
-      # QEMU runs no other command while it works on a snapshot inside an image.
+      # QEMU runs no other command while it works on a snapshot of a qcow2 or RBD image.
       - {state: task.failed, where: {guest: "{silent.fields.guest}", error: {contains: "-internal-sync' failed - got timeout"}}, on: same, between: [silent.start, silent.start]}
       # A VM that had to be killed or reset was hung, whichever task failed first.
       - {state: guest.unresponsive, where: {guest: "{silent.fields.guest}", ended_by: {not: ""}}, on: same, between: [silent.start, silent.start]}

@@ -50,10 +50,10 @@ def commands_of(report):
     ("episode", "guest", "lock", "refused", "origin"),
     [
         ("customers-2/36", "ct:210", "migrate", "started", "interrupted migration to waal"),
-        ("customers-3/22", "ct:121", "mounted", "backed up or shut down", "likely left mounted"),
+        ("customers-3/22", "ct:121", "mounted", "backed up or shut down", "likely still mounted"),
         ("customers-3/23", "vm:105", "", "started or stopped", "hook script /var/lib/vz/snippets/wait.sh"),
         ("customers-3/37", "ct:120", "disk", "started", "interrupted clone to ct:990"),
-        ("customers-4/29", "ct:120", "", "stopped", "may have been down since 2027-01-09 04:59:09"),
+        ("customers-4/29", "ct:120", "", "stopped", "services as early as 2027-01-09 04:59:09"),
     ],
 )
 def test_a_recorded_lock_has_its_origin(episode, guest, lock, refused, origin):
@@ -77,12 +77,98 @@ def test_a_scheduled_backup_without_an_end_is_the_origin_of_its_lock():
     assert (lock["why"], lock["task"], lock["closed_by"]) == ("no_end", "backup", "succeeded")
 
 
-def test_no_unlock_is_planned_while_a_backup_may_still_run():
+def test_a_backup_that_may_still_run_is_no_stuck_lock():
     log = RepairLog()
     log.guest = f"{GUEST}lock: backup\n"
     backup(log, 100, 100)
     log.task(1000, "qmshutdown", 100, status="VM is locked (backup)")
-    assert not log.analyze().repairs
+    report = log.analyze()
+    assert not stuck_locks(report, "vm:100")
+    assert not report.repairs
+
+
+@pytest.mark.parametrize("line", ["", "lock: backup\n"])
+def test_an_overdue_backup_is_unlocked_only_after_a_check_of_the_tasks(line):
+    log = RepairLog()
+    log.guest = GUEST + line
+    backup(log, 100, 100)
+    for second in range(3600, 20000, 1800):
+        log.say(second, "pvestatd[900]: status update time (5.100 seconds)")
+    log.task(18000, "qmshutdown", 100, status="VM is locked (backup)")
+    report = log.analyze()
+    assert [lock["why"] for lock in stuck_locks(report, "vm:100")] == ["no_end"]
+    assert "Only in that case, run `qm unlock 100`" in commands_of(report)
+    assert not any("unlock" in step.command for repair in report.repairs for step in repair.steps)
+
+
+def test_a_backup_whose_end_can_be_in_a_missing_log_is_no_origin():
+    old, new = RepairLog(), RepairLog()
+    backup(old, 100, 100)
+    new.lines.clear()
+    new.task(70000, "qmshutdown", 100, status="VM is locked (backup)")
+    new.task(70100, "qmstop", 100)
+    report = case(new.files() | {"alpha/var/log/syslog.2": old.files()["alpha/var/log/syslog"]})
+    assert not stuck_locks(report, "vm:100")
+
+
+@pytest.mark.parametrize("is_rebooted", [False, True])
+@pytest.mark.parametrize("is_configured", [False, True])
+@pytest.mark.parametrize(("kind", "lock"), [("qmrollback", "rollback"), ("qmrestore", "create")])
+def test_a_guest_is_not_started_after_a_write_without_an_end(kind, lock, is_configured, is_rebooted):
+    log = RepairLog()
+    log.guest += f"lock: {lock}\n" * is_configured
+    log.task(50, "qmstop", 100)
+    start_only(log, 100, kind, 100)
+    if is_rebooted:
+        log.say(600, BOOT)
+    log.task(900, "qmstart", 100, status=f"VM is locked ({lock})")
+    report = log.analyze()
+    assert "qm start" not in commands_of(report)
+    assert any(caution.startswith("Do not start VM 100") for repair in report.repairs for caution in repair.cautions)
+
+
+def test_a_backup_with_only_job_errors_does_not_replace_the_origin():
+    log = RepairLog()
+    log.task(100, "vzsnapshot", 200, status="unexpected status")
+    log.task(300, "vzdump", 200, status="job errors")
+    log.task(500, "vzshutdown", 200, status="CT is locked (snapshot)")
+    log.task(900, "vzshutdown", 200)
+    assert [lock["type"] for lock in stuck_locks(with_container(log), "ct:200")] == ["vzsnapshot"]
+
+
+@pytest.mark.parametrize(("second", "storages"), [(280, []), (120, ["pbs"])])
+def test_the_storage_of_a_backup_explains_only_the_refusals_during_its_outage(second, storages):
+    log = RepairLog()
+    log.say(99, "pvescheduler[950]: INFO: starting new backup job: vzdump 100 --mode snapshot --storage pbs")
+    backup(log, 100, 100, "OK")
+    for poll in (110, 120, 130):
+        log.say(poll, "pvestatd[900]: pbs: error fetching datastores - 500 Can't connect to 192.0.2.9:8007")
+    log.task(second, "qmshutdown", 100, status="VM is locked (backup)")
+    assert [lock["storage"] for lock in stuck_locks(log.analyze(), "vm:100")] == storages
+
+
+def test_a_container_that_ignores_its_shutdown_is_not_reported_as_down():
+    log = RepairLog()
+    log.task(20, "vzstart", 200)
+    log.say(400, start_only(log, 100, "vzshutdown", 200).replace(" OK", " container did not stop"))
+    log.task(200, "vzstop", 200, status="can't lock file '/run/lock/lxc/pve-config-200.lock' - got timeout")
+    report = with_container(log)
+    [lock] = stuck_locks(report, "ct:200")
+    assert "may have stopped" in lock["origin"]
+    assert not [down for down in report.history.intervals if (down.subject, down.state) == ("guest:ct:200", "down")]
+
+
+def test_a_snapshot_that_hangs_on_a_dead_storage_does_not_lead():
+    log = RepairLog()
+    log.guest += "scsi0: nas:100/a.qcow2\n"
+    error = " VM 100 qmp command 'blockdev-snapshot-delete-internal-sync' failed - got timeout"
+    log.say(700, start_only(log, 100, "qmdelsnapshot", 100).replace(" OK", error))
+    for second in range(60, 800, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+        log.say(second + 55, "pvestatd[900]: VM 100 qmp command 'query-proxmox-support' failed - got timeout")
+    report = log.analyze()
+    assert "guest-not-answering" in {finding.rule for finding in report.findings}
+    assert leading_incident(report).kind == "storage-offline"
 
 
 def test_a_snapshot_that_a_crash_cut_off_is_named_next_to_the_crash():
@@ -124,14 +210,23 @@ def test_a_shutdown_without_an_end_holds_the_lock_file_if_its_end_would_be_logge
     assert [lock["type"] for lock in stuck_locks(log.analyze(), "vm:100")] == ["qmshutdown"] * is_holder
 
 
-def test_a_start_does_not_show_that_the_lock_of_a_mount_is_gone():
+@pytest.mark.parametrize("kind", ["vzstart", "vzstop"])
+def test_a_start_or_stop_does_not_show_that_the_lock_of_a_mount_is_gone(kind):
     log = RepairLog()
     log.task(100, "vzshutdown", 200, status="CT is locked (mounted)")
-    log.task(300, "vzstart", 200)
+    log.task(300, kind, 200)
     report = with_container(log, "mounted")
     assert [lock["closed_by"] for lock in stuck_locks(report, "ct:200")] == [""]
     assert "pct unmount 200" in commands_of(report)
     assert "pct unlock" not in commands_of(report)
+
+
+def test_a_mounted_lock_that_was_set_manually_is_no_mount():
+    log = RepairLog()
+    log.say(50, "pvedaemon[800]: <ada@pve> update CT 200: -lock mounted")
+    log.task(100, "vzshutdown", 200, status="CT is locked (mounted)")
+    [lock] = stuck_locks(with_container(log, "mounted"), "ct:200")
+    assert "manually" in lock["origin"]
 
 
 def test_each_refused_backup_has_its_reason():
