@@ -87,15 +87,15 @@ def test_a_backup_that_may_still_run_is_no_stuck_lock():
     assert not report.repairs
 
 
-@pytest.mark.parametrize("line", ["", "lock: backup\n"])
-def test_an_overdue_backup_is_unlocked_only_after_a_check_of_the_tasks(line):
+@pytest.mark.parametrize("has_configuration", [False, True])
+def test_an_overdue_backup_is_unlocked_only_after_a_check_of_the_tasks(has_configuration):
     log = RepairLog()
-    log.guest = GUEST + line
+    log.guest += "lock: backup\n"
     backup(log, 100, 100)
     for second in range(3600, 20000, 1800):
         log.say(second, "pvestatd[900]: status update time (5.100 seconds)")
     log.task(18000, "qmshutdown", 100, status="VM is locked (backup)")
-    report = log.analyze()
+    report = case({path: text for path, text in log.files().items() if has_configuration or "/etc/" not in path})
     assert [lock["why"] for lock in stuck_locks(report, "vm:100")] == ["no_end"]
     assert "Only in that case, run `qm unlock 100`" in commands_of(report)
     assert not any("unlock" in step.command for repair in report.repairs for step in repair.steps)
@@ -140,6 +140,7 @@ def test_a_backup_with_only_job_errors_does_not_replace_the_origin():
 def test_the_storage_of_a_backup_explains_only_the_refusals_during_its_outage(second, storages):
     log = RepairLog()
     log.say(99, "pvescheduler[950]: INFO: starting new backup job: vzdump 100 --mode snapshot --storage pbs")
+    log.say(99, "pvescheduler[949]: <root@pam> starting task UPID:alpha:000003B6:000026AC:69B4C183:vzdump:100:root@pam:")
     backup(log, 100, 100, "OK")
     for poll in (110, 120, 130):
         log.say(poll, "pvestatd[900]: pbs: error fetching datastores - 500 Can't connect to 192.0.2.9:8007")
