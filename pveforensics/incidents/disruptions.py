@@ -97,7 +97,10 @@ def _with_downtimes(reported: Iterable[Disruption], rows: Sequence[OutageRow], f
     downtimes: list[Disruption] = []
     for guest in sum_by_subject(of_guests):
         first, *later = (_of_period(period, first_sign) for period in guest.periods)
-        start_us = min(part.start_us for part in (first, *by_resource.pop(first.resource, ())))
+        parts = by_resource.pop(first.resource, [])
+        start_us = min(part.start_us for part in (first, *parts))
+        # A lock that refused a task only after the guest was back has its own repair.
+        downtimes += (part for part in parts if part.aspect is Aspect.UNLOCKED and part.start_us > guest.last.end_us)
         last_failure_us = start_us if first.is_lasting else first.last_failure_us
         downtimes += (replace(first, start_us=start_us, last_failure_us=last_failure_us), *later)
     return [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]

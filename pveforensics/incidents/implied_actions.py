@@ -19,6 +19,7 @@ from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
+from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult
 from pveforensics.timebase import DAY, FOREVER_US, Instant, Meaning
 
@@ -33,11 +34,13 @@ def with_implied_actions(
     """Return the graded steps of a disruption with those that its end implies."""
     if disruption.is_of_job and not disruption.guest:
         return [*steps, *_removal_of_replica(index, failures, disruption)]
-    ending = next((step for step in steps if step.result is ActionResult.ENDED and step.action.guest), None)
+    tasks = (step for step in steps if step.is_final_change and step.action.guest and step.action.has_succeeded)
+    task = next(tasks, None)
+    endings = (step for step in steps if step.result is ActionResult.ENDED and step.action.guest)
+    ending = next(endings, task if disruption.aspect is Aspect.UNLOCKED else None)
     if ending is None or not ending.is_by_person:
         return steps
-    tasks = (step for step in steps if step.is_final_change and step.action.guest and step.action.has_succeeded)
-    implied = _find_unlock(index, failures, next(tasks, ending)) or _find_move(index, ending)
+    implied = _find_unlock(index, failures, task or ending) or _find_move(index, ending)
     return _insert(implied, steps) if implied else steps
 
 

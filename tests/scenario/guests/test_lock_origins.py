@@ -94,6 +94,7 @@ def test_an_overdue_backup_is_unlocked_only_after_a_check_of_the_tasks(has_confi
     backup(log, 100, 100)
     for second in range(3600, 20000, 1800):
         log.say(second, "pvestatd[900]: status update time (5.100 seconds)")
+    log.say(18001, "pvedaemon[4200]: VM 100 is locked (backup)")
     log.task(18000, "qmshutdown", 100, status="VM is locked (backup)")
     report = case({path: text for path, text in log.files().items() if has_configuration or "/etc/" not in path})
     assert [lock["why"] for lock in stuck_locks(report, "vm:100")] == ["no_end"]
@@ -140,7 +141,9 @@ def test_a_backup_with_only_job_errors_does_not_replace_the_origin():
 def test_the_storage_of_a_backup_explains_only_the_refusals_during_its_outage(second, storages):
     log = RepairLog()
     log.say(99, "pvescheduler[950]: INFO: starting new backup job: vzdump 100 --mode snapshot --storage pbs")
-    log.say(99, "pvescheduler[949]: <root@pam> starting task UPID:alpha:000003B6:000026AC:69B4C183:vzdump:100:root@pam:")
+    log.say(
+        99, "pvescheduler[949]: <root@pam> starting task UPID:alpha:000003B6:000026AC:69B4C183:vzdump:100:root@pam:"
+    )
     backup(log, 100, 100, "OK")
     for poll in (110, 120, 130):
         log.say(poll, "pvestatd[900]: pbs: error fetching datastores - 500 Can't connect to 192.0.2.9:8007")
@@ -157,6 +160,17 @@ def test_a_container_that_ignores_its_shutdown_is_not_reported_as_down():
     [lock] = stuck_locks(report, "ct:200")
     assert "may have stopped" in lock["origin"]
     assert not [down for down in report.history.intervals if (down.subject, down.state) == ("guest:ct:200", "down")]
+
+
+def test_a_lock_that_outlasts_a_hang_has_its_own_unlock():
+    log = RepairLog()
+    error = " VM 100 qmp command 'blockdev-snapshot-delete-internal-sync' failed - got timeout"
+    log.say(700, start_only(log, 100, "qmdelsnapshot", 100).replace(" OK", error))
+    for second in range(115, 800, 10):
+        log.say(second, "pvestatd[900]: VM 100 qmp command 'query-proxmox-support' failed - got timeout")
+    log.task(2000, "qmshutdown", 100, status="VM is locked (snapshot-delete)")
+    log.task(2500, "qmdelsnapshot", 100)
+    assert "VM 100 was unlocked" in list_text(log.analyze())
 
 
 def test_a_snapshot_that_hangs_on_a_dead_storage_does_not_lead():
