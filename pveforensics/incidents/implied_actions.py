@@ -34,14 +34,17 @@ def with_implied_actions(
     """Return the graded steps of a disruption with those that its end implies."""
     if disruption.is_of_job and not disruption.guest:
         return [*steps, *_removal_of_replica(index, failures, disruption)]
-    tasks = (step for step in steps if step.is_final_change and step.action.guest and step.action.has_succeeded)
-    task = next(tasks, None)
+    task = next(filter(_is_final_task, steps), None)
     endings = (step for step in steps if step.result is ActionResult.ENDED and step.action.guest)
     ending = next(endings, task if disruption.aspect is Aspect.UNLOCKED else None)
     if ending is None or not ending.is_by_person:
         return steps
     implied = _find_unlock(index, failures, task or ending) or _find_move(index, ending)
     return _insert(implied, steps) if implied else steps
+
+
+def _is_final_task(step: JudgedAction) -> bool:
+    return step.is_final_change and bool(step.action.guest and step.action.has_succeeded)
 
 
 def _insert(implied: JudgedAction, steps: list[JudgedAction]) -> list[JudgedAction]:

@@ -29,20 +29,13 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
     refusing = _locks_by_guest(context, "met")
     for guest, about_guest in findings.items():
         lock = configured.get(guest) if guest in context.configuration.guests else refusing.get(guest)
-        if lock is not None and not _is_held(lock, about_guest):
+        is_overdue = any(each.fields.get("why") == "no_end" for each in matches_of(about_guest, "lock"))
+        if lock is not None and (is_overdue or lock.fields["held"] != "yes"):
             yield _need(context, guest, lock, about_guest)
     for guest, lock in configured.items():
         failures = context.index.failures_naming(guest)
         if lock.fields["reason"] == MIGRATED_AWAY and any(map(context.gate.is_open, failures)):
             yield Need("migrated-copy", guest, context.guest_facts(guest), failures, settles=(guest,))
-
-
-def _is_held(lock: Interval, findings: Sequence[Finding]) -> bool:
-    """Return whether a task likely holds a lock. For one whose end is overdue, the repair asks for the task list."""
-    whys = {each.fields.get("why") for each in matches_of(findings, "lock")}
-    if lock.fields["held"] == "yes":
-        return lock.state == "set" or "no_end" not in whys
-    return lock.fields["held"] != "no" and "storage" in whys
 
 
 def find_incomplete_guests(context: StateContext) -> Iterator[Need]:

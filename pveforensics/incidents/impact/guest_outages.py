@@ -47,7 +47,6 @@ _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
 _SHUTDOWNS = frozenset({"planned_shutdown"})
-
 _OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
 _SAME_END_US = round(_SAME_END_S * SECOND)
@@ -330,10 +329,10 @@ def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | N
     """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
     if outage.planned:
         return None
-    starts = filter(has_failed_to_start, during)
-    return next(
-        (each for each in starts if each.impact.effect == "down" or _is_locked_restart(each, outage, during)), None
-    )
+    for start in filter(has_failed_to_start, during):
+        if start.impact.effect == "down" or _is_locked_restart(start, outage, during):
+            return start
+    return None
 
 
 def _is_locked_restart(start: Finding, outage: GuestOutage, during: Sequence[Finding]) -> bool:
