@@ -21,7 +21,6 @@ from pveforensics.incidents.failures import (
 from pveforensics.model import Course, Criticality, Finding, History
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage, Outages
-from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.outages.depths import depth_of, has_stopped_something
 from pveforensics.outages.groups import OutageGroup, find_main_outage, group_outages
 from pveforensics.setup.service_table import PROXY
@@ -247,7 +246,7 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
     unnamed = {
         Aspect.PRESENT: failure.is_node_end,
         Aspect.QUORUM: failure.class_ == "quorum_loss",
-        Aspect.WEB: interrupts_web_interface(failure) or _is_hung_web_daemon(failure),
+        Aspect.WEB: interrupts_web_interface(failure),
         Aspect.REACHABLE: _cuts_off(failure),
     }
     yield from (Capability(aspect, node=node) for aspect, fits in unnamed.items() if fits)
@@ -259,10 +258,6 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
         yield Capability(Aspect.IO, "ceph", node)
     if failure.is_about("service"):
         yield from (Capability(aspect, failure.subject_name, node) for aspect in (Aspect.SERVICE, Aspect.WORK))
-
-
-def _is_hung_web_daemon(failure: Finding) -> bool:
-    return failure.rule == "daemon-hung" and failure.subject_name in SERVICES_OF_WEB_INTERFACE
 
 
 def _cuts_off(failure: Finding) -> bool:

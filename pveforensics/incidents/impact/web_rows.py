@@ -41,7 +41,7 @@ def _unit_of(row: OutageRow) -> str:
 
 
 def _list_blockers(index: CaseIndex, node: str, rows: Sequence[OutageRow]) -> list[OutageRow]:
-    stopped = [row for row in rows if row.effect == Effect.DOWN]
+    stopped = [row for row in rows if row.effect in (Effect.DOWN, Effect.HUNG)]
     blockers = [row for row in rows if row.kind == "web"]
     blockers += (row for row in stopped if _unit_of(row) in SERVICES_OF_WEB_INTERFACE and not row.planned)
     blockers += (_without_proxy(index, node, row) for row in stopped if row.kind == "node" and row.end)
@@ -89,7 +89,8 @@ def _join(index: CaseIndex, parts: Sequence[OutageRow]) -> OutageRow:
 
 
 def _is_noticeable(web: OutageRow, parts: Sequence[OutageRow]) -> bool:
-    return web.end_us - web.start_us >= _SAME_PERIOD_US or any(part.kind == "web" for part in parts)
+    is_mere_restart = web.effect != Effect.HUNG and all(part.kind != "web" for part in parts)
+    return not is_mere_restart or web.end_us - web.start_us >= _SAME_PERIOD_US
 
 
 def _is_replaced(row: OutageRow, parts: Sequence[OutageRow], web: OutageRow) -> bool:

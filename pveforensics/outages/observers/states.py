@@ -9,7 +9,6 @@ from pveforensics.history.endings import ending_of_state
 from pveforensics.history.storage.file_systems import UNWRITABLE
 from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Evidence, History, Interval
 from pveforensics.model.outages import EMERGENCY_MODE, SPORADIC, Aspect, Capability, Effect, Observation, SeenIn
-from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.timebase import Instant, Meaning
 
 
@@ -88,8 +87,6 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
-            case "service", "stalled" if name in SERVICES_OF_WEB_INTERFACE:
-                yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
             case "node", "proxy_restarted" if state.start:
                 yield worked(Capability(Aspect.WEB, node=state.node), state.start, state.evidence)
             case "card", "gap" if state.fields["cuts_node"]:

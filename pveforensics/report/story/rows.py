@@ -77,12 +77,8 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
     # A row for only some of the losses of quorum would say that there were no others.
     does_quorum_add = any(not _ends_with(loss, of_nodes[loss.subject.replace("quorum:", "node:")]) for loss in losses)
 
-    of_proxies = {
-        (row.subject.replace("web:", "service:pveproxy@"), row.start, row.end) for row in outages if row.kind == "web"
-    }
-
     def is_needless(row: OutageRow) -> bool:
-        if (row.subject, row.start, row.end) in of_proxies:
+        if row.subject.startswith("service:pveproxy@") and row.subject.replace("service:pveproxy@", "web:") in failed:
             return True
         if row.planned and row.subject in failed:
             return row not in opening_stops
