@@ -4,6 +4,7 @@ An action bears on a failure if it touches what failed, something that this need
 Closeness in time counts only for a command whose effect is unknown. A login bears on nothing.
 """
 
+import re
 from collections.abc import Sequence
 from enum import IntEnum
 from fnmatch import fnmatchcase
@@ -53,6 +54,7 @@ _QUOTED_NAME = LazyPattern(r"'([\w.-]+)'")
 _SNAPSHOT_OF_VOLUME = LazyPattern(r"(?:vm|subvol)-(?P<vmid>\d+)-disk-\d+[@_](?P<snapshot>[\w-]+)$")
 """ZFS and Ceph put an at sign before the name of a snapshot, and LVM an underscore."""
 _WEB_CERTIFICATES = ("pveproxy-ssl", "pve-ssl")
+_WITH_OWN_MODULES = LazyPattern(r"lib(?:pve|proxmox)-|qemu-server$|pve-(?:(?:ha-)?manager|cluster|container|firewall)$")
 _BACKUP_SETTINGS = ("file:/etc/pve/jobs.cfg", "file:/etc/vzdump.conf", "backup_job:")
 _SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh", f"function:{TRUSTED_KEYS}")
 _SETTINGS_OF_ASPECTS = {
@@ -305,12 +307,27 @@ class RelevanceTest:
         return is_of_failed_part or self._frees_space(action) or self._reroutes(action)
 
     def explains_missing_module(self, action: Action) -> bool:
-        """Return whether Perl failed on a node with an unfinished upgrade, or for lack of the module of this package."""
-        broken = matches_of([each for each in self.failures if each.rule == "perl-modules-broken"], "broken")
-        packages = {f"lib{each.fields.get('module', '').replace('::', '-').lower()}-perl" for each in broken}
-        if not packages or action.change is None or action.node not in self.nodes:
+        """Return whether Perl lacked the module of this package, or one that its unfinished upgrade can account for."""
+        errors = matches_of([each for each in self.failures if each.rule == "perl-modules-broken"], "broken")
+        change = action.change
+        if change is None or action.node not in self.nodes:
             return False
-        return action.change.is_unfinished or action.change.name in packages
+        modules = {error.fields.get("module", "") for error in errors if error.fields.get("defect") != "syntax"}
+        if any(change.name == f"lib{module.replace('::', '-').lower()}-perl" for module in modules):
+            return True
+        lacks_own_module = any(not module or module.startswith(("PVE::", "Proxmox::")) for module in modules)
+        return lacks_own_module and change.is_unfinished and bool(_WITH_OWN_MODULES.match(change.name))
+
+    def names_broken_file(self, action: Action) -> bool:
+        """Return whether the errors of a service name a file, and not only as the place in its code that noticed."""
+        is_renamed = any(match.first.fields.get("former_name") for each in self.failures for match in each.facts)
+        if action.resource is None or action.resource.kind is not ResourceKind.FILE or is_renamed:
+            return False
+        path = action.resource.name.replace(f"/nodes/{action.node}/", "/local/")
+        # pveproxy names only the certificate of a pair.
+        name = re.escape(path).replace(r"-ssl\.key", r"-ssl\.(?:key|pem)")
+        mention = re.compile(rf"syntax error at {name} |{name}(?![\w./-]| line \d)")
+        return any(mention.search(line.text) for failure in self.failures for line in failure.evidence)
 
     def _reroutes(self, action: Action) -> bool:
         """Return whether a command changed the network of a node that lost a connection."""

@@ -30,6 +30,7 @@ from pveforensics.summary.times import opening_time
 from pveforensics.summary.triggers import (
     action_as_reason,
     describe_trigger,
+    origin_of_service_failure,
     suspected_action,
     told_trigger,
 )
@@ -86,7 +87,7 @@ def tell_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Explana
 def _name_change(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change or action that caused the failure, unless it is the reason in the headline."""
     is_in_headline = action_as_reason(incident) or (suspected_action(incident) and not incident.cause.reason)
-    if is_in_headline or incident.view.failures_under_repair:
+    if is_in_headline or origin_of_service_failure(incident) or incident.view.failures_under_repair:
         return ""
     if action := told_trigger(incident):
         # Only its command shows what an edit has changed, which job it was, or how a snapshot was destroyed.

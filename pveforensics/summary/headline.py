@@ -46,7 +46,7 @@ from pveforensics.summary.total_words import (
     describe_guests,
     has_stated_duration,
 )
-from pveforensics.summary.triggers import action_as_reason, suspected_action
+from pveforensics.summary.triggers import action_as_reason, origin_of_service_failure, suspected_action
 from pveforensics.timebase import MINUTE
 
 _REASONS_TO_STAY_DOWN = {
@@ -69,8 +69,8 @@ _FATES = {
     GuestFate.IN_DOUBT: "No stop is logged for {guests} on {nodes}, but it is unknown whether {they} kept working",
 }
 _LOSSES_OF_WEB_INTERFACE = {
-    True: ("The web interface was down", "The web interface has been down"),
-    False: ("Logins to the web interface were impossible", "Logins to the web interface have been impossible"),
+    True: ("The web interface of {} was down", "The web interface of {} has been down"),
+    False: ("Logins to the web interface of {} failed", "Logins to the web interface of {} have been failing"),
 }
 _Rows = Sequence[OutageRow]
 _SAME_LENGTH = 0.1
@@ -182,7 +182,9 @@ def _word_cause(incident: AssessedIncident) -> str:
     # A qualifier at the start covers the whole sentence.
     is_qualified = bool(doubt_about(incident.view.head)) and (reason.confidence or 0) >= LIKELY
     conjunction = " because" if is_qualified else reason.conjunction
-    return f"{conjunction} {name_guests(action_as_reason(incident) or reason.clause)}"
+    return (
+        f"{conjunction} {name_guests(action_as_reason(incident) or reason.clause)}{origin_of_service_failure(incident)}"
+    )
 
 
 def _put_in_order(logs: LogContext, incident: AssessedIncident, main: Sentence) -> list[Sentence]:
@@ -223,10 +225,11 @@ def _state_web_interface(incident: AssessedIncident, rows: _Rows) -> Iterator[Se
     if not is_of_daemon or not any(row.kind == "service" and row.effect == "down" for row in rows):
         return
     totals = sum_by_subject(row for row in join_restarts(rows) if row.kind == "web" and not row.planned)
-    for total in totals[:1] if len(totals) == 1 else ():
+    for total in totals[:_MOST_NAMES]:
         past, lasting = _LOSSES_OF_WEB_INTERFACE[total.last.effect == "down"]
         when = date_lasting_failure(total) if total.last.ongoing else date_past_failure(total)
-        yield Sentence(lasting if total.last.ongoing else past, total.last.proof, when)
+        clause = lasting if total.last.ongoing else past
+        yield Sentence(clause.format(total.last.subject.removeprefix("web:")), total.last.proof, when)
 
 
 def _state_losses_of_quorum(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:

@@ -56,8 +56,6 @@ def _name_trigger(logs: LogContext, incident: AssessedIncident) -> str:
 
 def _describe_edit(cause: Change) -> str:
     """Return the clause in which an administrator would put the edit behind a failure, or an empty string."""
-    if cause.is_unfinished:
-        return f"an upgrade of {cause.name} was interrupted"
     phrase = phrase_of(cause)
     return describe_setting(cause, phrase) if phrase else ""
 

@@ -1,8 +1,11 @@
 """Words the action that set off a failure, for the top of a story."""
 
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model.action_wording import describe_deed, name_command
+from pveforensics.model.action_wording import describe_deed, describe_edit, name_command
 from pveforensics.model.actions import Action, ActionTrace
+from pveforensics.model.dependencies import ResourceKind
+
+_PARTS_OF_SERVICES = (ResourceKind.FILE, ResourceKind.PACKAGE)
 
 
 def told_trigger(incident: AssessedIncident) -> Action | None:
@@ -31,6 +34,18 @@ def action_as_reason(incident: AssessedIncident) -> str:
     is_stop = is_planned_stop or (trigger.is_interruption and trigger.is_certain)
     is_elsewhere = action.node not in incident.view.head.nodes
     return describe_deed(action, names_node=is_elsewhere) if is_stop else ""
+
+
+def origin_of_service_failure(incident: AssessedIncident) -> str:
+    """Return the edit of a file or the change of a package behind a failed service, to follow its reason."""
+    action = incident.trigger.action if incident.trigger else None
+    if action is None or action.resource is None or action.resource.kind not in _PARTS_OF_SERVICES:
+        return ""
+    if incident.cause.reason is None or incident.cause.finding.class_ != "service_failure":
+        return ""
+    if action.change and action.change.is_unfinished:
+        return f" after an unfinished upgrade of {action.change.name}"
+    return f" after {describe_deed(action, names_node=False) if action.author else describe_edit(action)}"
 
 
 def describe_trigger(action: Action) -> str:

@@ -303,8 +303,10 @@ def _with_values(action: Action, change: Change) -> Action:
         return replace(action, part=CONFIGURATION if action.guest else "")
     if change.key == SECTION_KEY and not (change.old and change.new):
         return replace(action, verb=Verb.ADD if change.new else Verb.REMOVE)
-    if change.is_about("package") and change.new and change.old == change.new:
-        return replace(action, phrase=EditPhrase("reinstall", f"package {change.name}", ""))
+    if change.is_about("package") and change.new and change.old in ("", change.new):
+        return replace(
+            action, phrase=EditPhrase("reinstall" if change.old else "install", f"package {change.name}", "")
+        )
     if change.is_about("nic") and change.key == "name":
         return replace(action, phrase=EditPhrase("rename", f"NIC {change.old}", f"to {change.new}"))
     _, values = word_edit(change.old, change.new)

@@ -196,13 +196,10 @@ class _TriggerSearch:
 
     def _has_broken_service(self, edit: Action) -> bool:
         """Return whether the errors of a service point to an edited file or package, and it has not started since."""
-        path = edit.resource.name if edit.resource and edit.resource.kind is ResourceKind.FILE else ""
-        local_path = path.replace(f"/nodes/{edit.node}/", "/local/")
-        is_named = bool(path) and any(local_path in line.text for line in self._root.evidence)
         units = (unit for unit in self._test.failed if unit.kind is ResourceKind.SERVICE)
         services = (Capability(Aspect.SERVICE, unit.name, unit.node) for unit in units)
         starts = filter(None, (self._index.outages.first_success(service, edit.at.us) for service in services))
-        is_named = is_named or self._test.explains_missing_module(edit)
+        is_named = self._test.names_broken_file(edit) or self._test.explains_missing_module(edit)
         return is_named and all(start.at.us > self._failed_us - NOTICED_US for start in starts)
 
     def _has_started_since(self, action: Action) -> bool:
