@@ -17,8 +17,9 @@ _SIGNS_OF_START = (_LOADED, "service.daemon_start", "service.daemon_restart")
 _STATES_OF_ERRORS = {"service.proxy_certificate": "proxy_without_key", "service.proxy_error": "proxy_without_log"}
 _RESPAWN_S = 5
 """pveproxy replaces a worker that has exited within this time (pve-common:src/PVE/Daemon.pm)."""
-_ACME_ORDER_US = 15 * MINUTE
-"""An order waits for its DNS records, and then installs a matching pair and reloads pveproxy."""
+_INSTALLATION_US = 15 * MINUTE
+"""The work on a certificate takes up to this long: an order through ACME, or the retries of somebody who is locked out."""
+_SIGNS_OF_CLIENTS = ("task.start", "guest.updated", "auth.failure", "web.page_served", "web.change")
 
 
 class _Start(NamedTuple):
@@ -26,6 +27,7 @@ class _Start(NamedTuple):
 
     at: Instant
     line: Event
+    is_reload: bool
 
 
 def track_workers(view: TimelineIndex, _: Configuration, __: Sequence[Interval]) -> Iterator[Interval]:
@@ -67,14 +69,22 @@ def track_certificates(view: TimelineIndex, _: Configuration, __: Sequence[Inter
     for node in view.nodes:
         if not view.events_of(node, _LOADED):
             continue
-        firsts = [
-            next(alike) for _, alike in groupby(_read_starts(view, node), lambda start: start.line.kind == _LOADED)
-        ]
+        runs = [list(run) for _, run in groupby(_read_starts(view, node), lambda start: start.line.kind == _LOADED)]
         # The first start in the logs does not show since when its certificate has been in use.
-        for new, removal in zip(firsts[1:], (*firsts[2:], None), strict=False):
+        for run, later in zip(runs[1:], (*runs[2:], ()), strict=False):
+            new, removal = run[0], later[0] if later else None
             until = removal.at if removal else view.last_sign(node)
-            if new.line.kind == _LOADED and until and _is_untested(view, node, new.at, until):
+            if new.line.kind != _LOADED or until is None:
+                continue
+            # Most certificates work, and silence proves nothing. Whoever is locked out tries again, or collects the logs.
+            is_just_installed = removal is None and not new.is_reload and until.us - new.at.us <= _INSTALLATION_US
+            if (is_just_installed or _was_retried(run)) and _is_untested(view, node, new.at, until):
                 yield _state_of(new, removal)
+
+
+def _was_retried(run: Sequence[_Start]) -> bool:
+    """Return whether pveproxy was restarted twice with a new certificate. The API and log rotation only reload it."""
+    return sum(not start.is_reload and start.at.us - run[0].at.us <= _INSTALLATION_US for start in run) > 1
 
 
 def _read_starts(view: TimelineIndex, node: str) -> Iterator[_Start]:
@@ -84,12 +94,13 @@ def _read_starts(view: TimelineIndex, node: str) -> Iterator[_Start]:
         if event.program != PROXY or event.fields.get("pid"):
             continue
         if event.kind == _LOADED:
-            loaded = _Start(at, event)
+            loaded = _Start(at, event, is_reload=False)
             continue
+        is_reload = event.kind == "service.daemon_restart"
         if loaded and at.seconds_since(loaded.at) <= START_TIMEOUT_S:
-            yield loaded
+            yield loaded._replace(is_reload=is_reload)
         elif not view.events_between(node, at.us - MINUTE, at.plus(_RESPAWN_S).us, "service.proxy_certificate"):
-            yield _Start(at, event)
+            yield _Start(at, event, is_reload)
         loaded = None
 
 
@@ -97,13 +108,11 @@ def _is_untested(view: TimelineIndex, node: str, since: Instant, until: Instant)
     """Return whether nothing shows how a certificate worked. Nobody does without the web interface for over a day."""
     if until.us - since.us > DAY or not view.covered(node, since, until):
         return False
-    earlier_tasks = view.events_between(node, since.us - _ACME_ORDER_US, since.us, "task.start")
+    earlier_tasks = view.events_between(node, since.us - _INSTALLATION_US, since.us, "task.start")
     if any(task.fields.get("type", "").startswith("acme") for _, task in earlier_tasks):
         return False
-    requests = view.events_between(node, since.us, until.us, "task.start", "guest.updated")
-    if any(request.program == "pvedaemon" for _, request in requests):
-        return False
-    if view.events_between(node, since.us, until.us, "service.proxy_certificate", "web.page_served"):
+    lines = view.events_between(node, since.us, until.us, *_SIGNS_OF_CLIENTS, "service.proxy_certificate")
+    if any(line.program in (PROXY, "pvedaemon") for _, line in lines):
         return False
     checks = (dump.at for dump in view.snapshots_of(node, "certificate_files") if dump.at)
     has_login = any(since < at < until for at, _, _ in web_logins(view, node))

@@ -11,9 +11,9 @@ headline:
   recovered: "was served with the default certificate again"
   because: "its new custom certificate was unusable"
   inferred: true
-  lead: "No login is logged until the certificate was removed again."
+  lead: "Despite another restart of pveproxy, no login is logged until the certificate was removed."
   mechanism: "pveproxy logs no error if a key does not match its certificate, but clients then cannot connect."
-  question: "What was wrong with the certificate. It may also have been a test, or have caused only a browser warning."
+  question: "What was wrong with the certificate. It may have caused only a browser warning."
 criticality: medium
 severity_reason: "the web interface and API need a usable certificate"
 confidence: 0.85
@@ -24,7 +24,7 @@ find:
 prevent:
   - text: "Install certificates with `pvenode cert set` or in the web interface, and test the result with `curl -k https://localhost:8006`"
 why: |
-  pveproxy names a custom certificate at each start. One that is removed soon after its installation, and with which
+  pveproxy names a custom certificate at each start. One that is removed after repeated restarts, and with which
   nobody has logged in, has usually failed.
 not_to_confuse:
   - "A test of a certificate that worked."
@@ -39,6 +39,8 @@ examples:
         Mar 14 02:00:20 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.
         Mar 14 02:13:07 alpha pveproxy[1520]: Using '/etc/pve/local/pveproxy-ssl.pem' as certificate for the web interface.
         Mar 14 02:13:07 alpha pveproxy[1522]: starting server
+        Mar 14 02:13:47 alpha pveproxy[1560]: Using '/etc/pve/local/pveproxy-ssl.pem' as certificate for the web interface.
+        Mar 14 02:13:47 alpha pveproxy[1562]: starting server
         Mar 14 02:15:07 alpha pveproxy[1622]: starting server
         Mar 14 02:17:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], count: 1}}
@@ -50,6 +52,8 @@ examples:
         Mar 14 02:00:20 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.
         Mar 14 02:13:07 alpha pveproxy[1520]: Using '/etc/pve/local/pveproxy-ssl.pem' as certificate for the web interface.
         Mar 14 02:13:07 alpha pveproxy[1522]: starting server
+        Mar 14 02:13:47 alpha pveproxy[1560]: Using '/etc/pve/local/pveproxy-ssl.pem' as certificate for the web interface.
+        Mar 14 02:13:47 alpha pveproxy[1562]: starting server
         Mar 14 02:14:00 alpha pvedaemon[801]: <root@pam> successful auth for user 'root@pam'
         Mar 14 02:15:07 alpha pveproxy[1622]: starting server
         Mar 14 02:17:00 alpha CRON[2201]: (root) CMD (true)
