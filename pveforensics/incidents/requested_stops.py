@@ -431,7 +431,7 @@ def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIn
     """Return the first failed or blocked start of a guest after the reboot for which it was stopped."""
     stopped = stop.down_from
     for failure in find_obstacles(index, stop, (naming,)):
-        is_refusal = has_failed_to_start(failure) or failure.rule == "services-blocked"
+        is_refusal = has_failed_to_start(failure) or failure.rule in ("services-blocked", "guests-under-former-name")
         if stopped is None or failure.start is None or not is_refusal:
             continue
         boots = index.node_series(stop.node_before).boots.touching(stopped.us, failure.start.us)

@@ -373,6 +373,8 @@ def _describes(finding: Finding, cause: Cause) -> bool:
 
 def is_cause_settled(head: Finding, root: Finding) -> bool:
     """Return whether the root finding shows the leading cause of the main failure and states its own reason."""
+    if head.class_ == "quorum_loss" and root.class_ == "planned_shutdown":
+        return True
     return bool(root.headline.because and head.causes) and _describes(root, head.causes[0])
 
 

@@ -32,6 +32,7 @@ prevent:
     command: "systemctl is-enabled pve-guests"
     expect: "`enabled`. Otherwise, run `systemctl unmask pve-guests` and `systemctl enable pve-guests`."
     where: {why: no_autostart}
+    while: same_boot
 why: |
   A guest without “Start at boot” is meant to stay off, unless that option is enabled after somebody had to start the guest.
   With that option, it still stays off if the boot does not run pve-guests.service, as when that unit is disabled.

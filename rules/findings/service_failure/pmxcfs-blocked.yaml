@@ -13,7 +13,7 @@ headline:
   now: "is blocked"
   recovered: "was working again"
   lead: "[[A backup to storage {backup.fields.target}, which shares its space with the root file system by default, failed at that time.]]"
-  consequence: "{trouble.fields.sign}."
+  consequence: "{trouble.fields.sign}.[[ From {login.start}, the authentication key could not be rotated, which blocks logins to the web interface.]]"
   reason: "pmxcfs[[ on {elsewhere}]] was blocked"
 phrases:
   trouble.fields.sign:
@@ -52,6 +52,7 @@ find:
     coverage: best_effort
   - {as: full, event: pmxcfs_db_error, where: {error: {contains: full}}, on: same, between: [trouble.start, trouble.start + 5s], optional: true}
   - {as: backup, state: task.failed, where: {how: backup, target: local}, on: same, between: [full.at - 1m, full.at + 1m], pick: first, optional: true}
+  - {as: login, event: cfs_lock_error, where: {lock: authkey}, on: same, between: [trouble.start, trouble.end], pick: first, optional: true}
 causes:
   - name: network
     cause: network
