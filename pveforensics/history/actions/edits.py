@@ -296,6 +296,12 @@ def _is_only_trace(change: Change) -> bool:
     return not change.guest or (change.is_closely_dated and not (change.key and change.actor))
 
 
+def _phrase_of_installation(change: Change) -> EditPhrase | None:
+    if not change.is_about("package") or not change.new or change.old not in ("", change.new):
+        return None
+    return EditPhrase("reinstall" if change.old else "install", f"package {change.name}", "")
+
+
 def _with_values(action: Action, change: Change) -> Action:
     if change.subject == HOST_KEYS:  # The subject stands for several files, and is the name of none.
         return replace(action, phrase=EditPhrase("create", "a new SSH host key", ""))
@@ -303,10 +309,8 @@ def _with_values(action: Action, change: Change) -> Action:
         return replace(action, part=CONFIGURATION if action.guest else "")
     if change.key == SECTION_KEY and not (change.old and change.new):
         return replace(action, verb=Verb.ADD if change.new else Verb.REMOVE)
-    if change.is_about("package") and change.new and change.old in ("", change.new):
-        return replace(
-            action, phrase=EditPhrase("reinstall" if change.old else "install", f"package {change.name}", "")
-        )
+    if phrase := _phrase_of_installation(change):
+        return replace(action, phrase=phrase)
     if change.is_about("nic") and change.key == "name":
         return replace(action, phrase=EditPhrase("rename", f"NIC {change.old}", f"to {change.new}"))
     _, values = word_edit(change.old, change.new)

@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.edges import with_times
 from pveforensics.model import OutageRow
-from pveforensics.model.outages import RESTART_US, Aspect, Capability, Effect
+from pveforensics.model.outages import RELAPSE_US, RESTART_US, Aspect, Capability, Effect
 from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.setup.service_table import PMXCFS, PROXY, SERVICES, unit_named_by
 from pveforensics.timebase import SECOND
@@ -52,7 +52,8 @@ def _group_into_periods(blockers: Sequence[OutageRow]) -> Iterator[list[OutageRo
     """Yield the blockers that followed each other without a pause. The row of a node alone says it all."""
     periods: list[list[OutageRow]] = []
     for row in sorted(blockers, key=lambda row: row.start_us):
-        if not periods or row.start_us - max(part.end_us for part in periods[-1]) > _SAME_PERIOD_US:
+        pause_us = RELAPSE_US if row.effect == Effect.HUNG else _SAME_PERIOD_US  # Only a timeout reveals a hang.
+        if not periods or row.start_us - max(part.end_us for part in periods[-1]) > pause_us:
             periods.append([])
         periods[-1].append(row)
     return (parts for parts in periods if any(part.kind != "node" for part in parts))
