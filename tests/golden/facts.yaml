@@ -2642,7 +2642,7 @@ services.pvedaemon-hangs:
   lead: daemon-hung service:pvedaemon@cedar 2026-12-31T20:20:59
   periods:
   - service:pvedaemon@cedar hung (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
-  - web:cedar failing (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
+  - web:cedar hung (by 2026-12-31T20:20:59, 2026-12-31T20:28:59)
   cause: daemon-hung service:pvedaemon@cedar unknown
   status: recovered 2026-12-31T20:28:59
   status_of_bundle: ongoing
@@ -2657,7 +2657,7 @@ services.pveproxy-ignores-stop:
   lead: daemon-hung service:pveproxy@hv01 2027-01-02T16:31:29
   periods:
   - service:pveproxy@hv01 hung (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
-  - web:hv01 failing (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
+  - web:hv01 hung (by 2027-01-02T16:31:29, 2027-01-02T16:32:13)
   cause: daemon-hung service:pveproxy@hv01 unknown
   status: recovered 2027-01-02T16:32:13
   status_of_bundle: recovered
