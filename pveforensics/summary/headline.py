@@ -210,8 +210,9 @@ def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
         return failure.rule, failure.nodes, failure.headline.says, failure.end is None
 
     named = {failure.headline.subject for failure in incident.view.group}
-    # What failed only for lack of the main subject is no second case.
-    independent = (other for other in incident.view.problems if head.id not in incident.view.causes_of[other.id])
+    # A daemon that failed only for lack of the main one is no second case. Jobs do not need each other.
+    view = incident.view
+    independent = (other for other in view.problems if other.jobs or head.id not in view.causes_of[other.id])
     alike = (other for other in independent if course_of(other) == course_of(head))
     if others := {other.headline.subject: other for other in alike if other.headline.subject not in named}:
         lines = [line for name in sorted(others) for line in lines_of([others[name]])[:1]]
