@@ -125,20 +125,6 @@
   not:
     - 'Mar 14 02:12:11 alpha systemd[1]: Started cron.service - Regular background program processing daemon.'
 
-- id: bulk-copy-announced
-  kind: storage.bulk_copy
-  says: A script announced that it writes a large amount of data to a directory.
-  match: '^(?:Copying|Importing|Moving|Restoring|Syncing|Writing) (?P<size>\d[\d.]* ?[GT]i?B) (?:\S+ ){0,4}to (?P<path>/[\w./-]*\w)'
-  general: true
-  versions: all
-  source: Scripts of the site
-  severity: info
-  samples:
-    - line: 'Mar 14 02:12:11 alpha sync-media[991]: Syncing 640 GiB from nas to /mnt/bulk/media'
-      fields: {size: 640 GiB, path: /mnt/bulk/media}
-  not:
-    - 'Mar 14 02:12:11 alpha sync-media[991]: Syncing 64 files to /mnt/bulk/media'
-
 - id: notification-sent
   kind: notification.sent
   says: A notification was passed to its target. For mail, the line does not show whether it was delivered.

@@ -42,7 +42,7 @@
 - kinds: [sudo.command]
   where: {user: ceph}
   verdict: harmless
-- kinds: [sudo.command, cron.command, transient.command, transient.started, storage.bulk_copy, storage.unmounted, filesystem.unmounted, pool.unmounted]
+- kinds: [sudo.command, cron.command, transient.command, transient.started, storage.unmounted, filesystem.unmounted, pool.unmounted]
   verdict: depends
   when: It is harmless if the command was intended.
 - kinds: [ssh_password_login]

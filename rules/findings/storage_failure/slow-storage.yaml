@@ -12,7 +12,7 @@ headline:
   now: "has no logged recovery from stalled storage I/O ({store.fields.storage}[[, on {disk.fields.devices}]])"
   now_many: "have no logged recovery from stalled storage I/O"
   reason: "storage I/O[[ on {elsewhere}]] stalled"
-  lead: "[[A backup of {store.fields.backing_up} was running.]][[ {task.fields.type} {task.fields.tid} had begun at {task.at}.]][[ {unit.fields.program} had been started through systemd-run at {unit.at}.]][[ A copy of {copy.fields.size} to {copy.fields.path} had begun at {copy.at}.]]"
+  lead: "[[A backup of {store.fields.backing_up} was running.]][[ {task.fields.type} {task.fields.tid} had begun at {task.at}.]][[ The command {unit.fields.program} had been started in the background at {unit.at}, which may be unrelated.]]"
 impact: {effect: unknown, text: "Disk on the stalled storage"}
 phrases:
   task.fields.type: {qmrestore: A restore of VM, vzrestore: A restore of CT, qmclone: A clone of VM, vzclone: A clone of CT, qmmove: A disk move of VM, move_volume: A volume move of CT}
@@ -26,7 +26,6 @@ merge: 10m
 find:
   - {as: store, state: storage.slow, where: {source: [kernel, zed], how: {not: disk}}, on: same}
   - {as: disk, state: storage.slow, where: {storage: "{store.fields.storage}", devices: {contains: [sd, nvme, vd, md]}}, on: same, between: [store.start, store.start], optional: true}
-  - {as: copy, event: storage.bulk_copy, on: same, between: [store.start - 30m, store.start], pick: last, optional: true}
   - {as: unit, event: transient.started, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
   - {as: task, event: task.start, where: {type: [qmrestore, vzrestore, qmclone, vzclone, qmmove, move_volume]}, on: same, between: [store.start - 5m, store.start], pick: last, optional: true}
 causes:
