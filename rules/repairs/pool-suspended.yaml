@@ -1,7 +1,7 @@
 id: pool-suspended
 rules: pool-suspended
 when: store.fields.how=suspended
-answers: slow-storage
+answers: [slow-storage, disk-errors]
 stage: storage
 subject: "{store.fields.pool}[[ on {node}]]"
 goal: Reconnect the devices of ZFS pool {store.fields.pool}[[ on {node}]], and resume the pool.
@@ -9,23 +9,29 @@ goal_when:
   - text: Check whether ZFS pool {store.fields.pool}[[ on {node}]] is still suspended, and resume it if so.
     when: is_unconfirmed
 tested: {extent: none, limits: "No pool has been suspended in the lab."}
+cautions:
+  - text: Do not replace a disk while the pool is suspended, because it needs that disk to complete its pending writes.
 steps:
   - role: check
-    text: Check the state of the pool.
+    text: Check the state and the redundancy of the pool. Save the output, because resuming the pool resets its error counters.
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {store.fields.pool}"
-    expect: The state is `SUSPENDED`.
-    otherwise: The pool has been resumed, so skip to {next_step}.
+    expect: The state is `SUSPENDED`, or the output says that pool I/O is suspended.
+    otherwise: If the command times out or finds no such pool, stop, and collect again. With any other state, skip to {next_step}.
     skip_past: resume
   - role: check
-    text: Check that the node detects every device that `zpool status` lists.
+    text: Check that the node detects every device that `zpool status` lists, and that their errors have stopped.
     on: "{node}"
-    command: lsblk -o NAME,SIZE,MODEL,SERIAL
-    expect: All devices are listed.
+    command: "lsblk -o NAME,SIZE,MODEL,SERIAL; dmesg -T | tail -n 100"
+    expect: All devices are listed, and the kernel has logged no error for them since they returned.
     otherwise: Reconnect the missing devices, because the pool would be suspended again and can lose pending writes. Then repeat this check.
+  - role: check
+    text: If another host can reach these devices, as through iSCSI or a shared enclosure, run `zpool list` there.
+    expect: No other host has imported the pool since it was suspended.
+    otherwise: Stop. Resuming it would corrupt the pool, and without `multihost=on` ZFS does not prevent that.
   - role: change
     name: resume
-    text: Resume the pool.
+    text: Resume the pool. If that hangs or fails although all devices are present, only a reboot of the node helps, which loses the pending writes.
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
   - role: verify
@@ -34,8 +40,12 @@ steps:
     command: "timeout -k 5 20 zpool status -v {store.fields.pool}"
     expect: The pool and its devices are `ONLINE`, and there are no known data errors.
     otherwise: Copy the important data before you replace a device, and restore the listed files from a backup.
+  - role: verify
+    text: Check the SMART data of each disk that had errors[[ ({store.fields.unusable})]] with `smartctl -x`. A disk can return under another name.
+    expect: There are no reallocated, pending or uncorrectable sectors, and no media errors. CRC errors alone indicate the cable or slot.
+    otherwise: Copy the important data before you start a scrub or a full backup. Then replace the disk, cable or slot.
 afterward:
-  - Check the SMART data, cables and controller of the devices that failed, and the file systems inside the guests on the pool.
+  - Check the file systems inside the guests on the pool.
 examples:
   - name: the kernel suspends a pool
     lines:
@@ -49,7 +59,7 @@ examples:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.
-        Mar 14 02:15:07 alpha kernel: ata5: SATA link up 6.0 Gbps (SStatus 133 SControl 300)
+        Mar 14 02:15:07 alpha kernel: sd 4:0:0:0: [sdd] Attached SCSI disk
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {commands: [zpool status -v tank, lsblk, zpool clear tank]}
   - name: the pool is resumed

@@ -44,6 +44,11 @@ find:
       - {state: storage.offline, where: {kind: pbs}, on: same, between: [silent.start, silent.start + 2m]}
       - {state: guest.unresponsive, where: {guest: "{silent.fields.guest}", backing_up: {not: ""}}, on: same, between: [silent.start, silent.start]}
     optional: true
+  - as: awaited
+    any:
+      - {state: storage.offline, where: {hung_backup: ongoing, backing_up: "{silent.fields.guest}"}, on: same, between: [silent.start - 1h, silent.start + 5m]}
+      - {state: storage.offline, where: {closed_by: "", guests: {contains: "{silent.fields.guest}"}}, on: same, between: [silent.start, silent.start + 5m]}
+    optional: true
 guests: "{silent.fields.guest}"
 causes:
   - name: storage
@@ -69,6 +74,7 @@ fix:
     aim: restore
     follows_check: true
     while: lasting
+    where: {awaited.fields.storage: ""}
 why: |
   A VM whose QEMU process does not respond cannot be shut down, migrated or backed up, and the GUI shows it with a gray
   question mark. A common cause is blocked storage I/O.
