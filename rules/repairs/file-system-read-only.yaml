@@ -12,7 +12,7 @@ tested:
   stopped_when: a guest was still running on it
 steps:
   - role: check
-    text: Identify the file system, because the bundle does not show where {device} is mounted.
+    text: Identify the file system, because the bundle has no mount table that shows where {device} is mounted.
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT {device}"
     expect: The mount point or guest disk is listed. Save its data and make sure that the disk works. Only then unmount and check it, from a rescue system if it is `/`.

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_due_to_shutdown
+from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.nodes.devices import losses_by_hub
 from pveforensics.history.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.storage.disk_controllers import DETECTIONS, map_controllers
@@ -446,14 +446,8 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
         dev = disk_of_partition(event.fields.get("dev") or "disk")
         if event.kind != "disk.health_warning":
             sector_counts.pop(dev, None)  # Another disk may take over the name.
-            warned = episodes.going_on.get(key := (f"disk:{dev}@{node}", "unhealthy"))
-            if (
-                warned
-                and dev in missing
-                and event.kind == "storage.disk_attached"
-                and _is_replaced(view, warned, event)
-            ):
-                episodes.recover(key, event)
+            if dev in missing and event.kind == "storage.disk_attached":
+                _end_if_swapped(episodes, (f"disk:{dev}@{node}", "unhealthy"), event)
             (missing.add if event.kind == "storage.disk_lost" else missing.discard)(dev)
             continue
         what = event.fields.get("what", "")
@@ -477,11 +471,11 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.leave_open()  # A disk has not recovered just because smartd stopped warning.
 
 
-def _is_replaced(view: TimelineIndex, warned: Episode, attached: Event) -> bool:
-    """Return whether smartd no longer repeats its warnings since a disk was swapped."""
-    later = view.events_between(attached.node, attached.at.us, FOREVER_US, "disk.health_warning") if attached.at else ()
-    is_still_warned = any(disk_of_partition(each.fields.get("dev", "")) == warned.fields["dev"] for _, each in later)
-    return not is_still_warned and warned.is_overdue(view.last_sign(attached.node))
+def _end_if_swapped(episodes: NodeEpisodes, key: tuple[str, str], attached: Event) -> None:
+    """End the warnings that smartd repeats at each check. If the same disk came back, the next one starts them again."""
+    warned, end_of_log = episodes.going_on.get(key), episodes.view.last_sign(episodes.node)
+    if warned and warned.fields["how"] == "sectors" and warned.is_overdue(end_of_log):
+        episodes.recover(key, attached)
 
 
 def _from_reports(view: TimelineIndex, node: str) -> Iterator[Interval]:

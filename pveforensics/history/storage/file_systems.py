@@ -150,8 +150,11 @@ def _storages_below(view: TimelineIndex, node: str, mount: str, at: Instant | No
 
 def _place_by_io_errors(view: TimelineIndex, node: str, device: str, since: Instant | None) -> tuple[list[str], str]:
     """Return the directory storages whose next polls failed as on a broken file system, and their mount point."""
-    if since is None or not is_partition(device):
+    if since is None:
         return [], ""
+    broken = view.events_between(node, since.us - MINUTE, since.us + MINUTE, *_ERRORS)
+    if set(filter(is_partition, (error.fields.get("dev") or device for _, error in broken))) != {device}:
+        return [], ""  # A failed controller or hub takes several disks along.
     errors = view.events_between(node, since.us, since.us + MINUTE, *_FAILED_POLLS)
     paths = {error.fields.get("dir", "") for _, error in errors if _BROKEN.search(error.text)}
     ids = sorted({name for path in paths for name in storages_with_path(view, node, path, since)})

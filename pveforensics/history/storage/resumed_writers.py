@@ -12,6 +12,8 @@ from pveforensics.timebase import Instant
 PAUSE_TASKS = ("qmpause", "qmresume", "qmstart")
 REPAIR_S = 1800
 """The steps of one repair follow each other within this time."""
+_NEVER_FULL_UNLOGGED = ("lvm", "lvmthin", "iscsi", "iscsidirect", "rbd")
+"""Their volumes are fully allocated, or the kernel or Ceph logs a lack of space."""
 
 
 def storages_of_resumed(view: TimelineIndex, resume: GuestRequest) -> set[str]:
@@ -25,7 +27,8 @@ def storages_maybe_full(view: TimelineIndex, resume: GuestRequest, paused: Insta
     disks = setup_of(view).disks(resume.guest, paused).or_else(())
     if any("werror" in disk.options or "rerror" in disk.options for disk in disks):
         return ()
-    names = sorted({disk.storage for disk in disks if disk.holds_data and disk.storage})
+    spared = {each.id for each in setup_of(view).storages_on(resume.node, paused) if each.type in _NEVER_FULL_UNLOGGED}
+    names = sorted({disk.storage for disk in disks if disk.holds_data and disk.storage} - spared)
     storages = (MetricSubject("storage", name, resume.node) for name in names)
     store = view.timeline.metric_store
     return tuple(each.name for each in storages if not store.samples(each, paused, resume.at, coarsest_s=60))

@@ -10,7 +10,7 @@ from pveforensics.history.episodes import HUNG_TASK_CHECK_US
 from pveforensics.history.guests.unresponsive_guests import find_timed_out
 from pveforensics.history.storage.file_systems import describe_place
 from pveforensics.history.storage.mount_history import is_partition, mount_history
-from pveforensics.history.storage.signs_of_use import SignOfUse, resumed_writes, starts_from_storage
+from pveforensics.history.storage.signs_of_use import SignOfUse, guest_in_backup, resumed_writes, starts_from_storage
 from pveforensics.history.storage.storage_signs import StorageSign
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
@@ -40,7 +40,9 @@ def with_stalled_storage(view: TimelineIndex, node: str, sign: StorageSign, at: 
 
 
 def _only_mount_with_silent_vm(view: TimelineIndex, node: str, at: Instant) -> str:
-    """Return the node's only storage on a disk of its own, if a VM on it did not answer pvestatd around that time."""
+    """Return the node's only storage on a disk of its own, if VMs on it, and no others, did not answer pvestatd then."""
+    if guest_in_backup(view, node, at):
+        return ""  # A VM also waits for the target of its backup.
     setup, store = setup_of(view), view.timeline.metric_store
     directories = (storage for storage in setup.storages_on(node, at) if storage.type == "dir")
     name = only_name({storage.id for storage in directories if storage.required_mount_point or storage.mounted_by_hand})
@@ -48,7 +50,8 @@ def _only_mount_with_silent_vm(view: TimelineIndex, node: str, at: Instant) -> s
     vmids = {guest.vmid for sid, guest in setup.guests_on([name], at).items() if sid.startswith("vm:")}
     polls = (poll for vmid in vmids for poll in store.latest(MetricSubject("guest", vmid)) if first <= poll.at <= last)
     lacks_counters = any(poll.is_running and store.bytes_read(poll) is None for poll in polls)
-    return name if lacks_counters or vmids & find_timed_out(view, node, first, last) else ""
+    timed_out = find_timed_out(view, node, first, last)
+    return name if (lacks_counters or timed_out) and timed_out <= vmids else ""
 
 
 def _storage_of_volume(view: TimelineIndex, node: str, file_system: Mapping[str, str], at: Instant | None) -> str:

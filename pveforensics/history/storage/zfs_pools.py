@@ -23,7 +23,11 @@ def end_suspension(view: TimelineIndex, outage: Interval) -> Interval:
     """End a suspension with its last sign if a disk came back. That resumes no pool, and `zpool clear` may log nothing."""
     if outage.fields["how"] != "suspended" or outage.end or outage.start is None:
         return outage
-    returns = view.events_between(outage.node, outage.start.us + 1, FOREVER_US, *_RETURNS)
+    errors = view.events_between(outage.node, outage.start.us - MINUTE, outage.start.us + MINUTE, "storage.disk_error")
+    ports = {error.fields.get("port", "").partition(".")[0] for _, error in errors}
+    # A disk that is back within a minute returned by itself, so nobody was there to resume the pool.
+    events = view.events_between(outage.node, outage.start.us + MINUTE, FOREVER_US, *_RETURNS)
+    returns = [(at, back) for at, back in events if "port" not in back.fields or back.fields["port"] in ports]
     if not returns or _is_still_suspended(view, outage.node, outage.fields["pool"]):
         return outage
     end, back = returns[0]
@@ -38,10 +42,12 @@ def _is_still_suspended(view: TimelineIndex, node: str, pool: str) -> bool:
     """Return whether the collected state shows that, or I/O is still blocked at the end of the log."""
     statuses = (status.fields for status in view.snapshots_of(node, "zpool_status", "zpool_list"))
     end_of_log = view.last_sign(node)
-    if end_of_log is None or any((each.get("pool"), each.get("state")) == (pool, "SUSPENDED") for each in statuses):
+    states = {status.get("state") for status in statuses if status.get("pool") == pool}
+    if end_of_log is None or states & {"SUSPENDED", "UNAVAIL"}:
         return True
     since = end_of_log.plus(-_LONGEST_PAUSE_US / SECOND)
-    return bool(view.events_between(node, since.us, FOREVER_US, *_STALLS) or find_timed_out(view, node, since, None))
+    is_stalled = any((stall.last or at) >= since for at, stall in view.dated_events(node, *_STALLS))
+    return is_stalled or bool(find_timed_out(view, node, since, None))
 
 
 def with_export(view: TimelineIndex, outage: Interval) -> Interval:
@@ -58,7 +64,9 @@ def with_export(view: TimelineIndex, outage: Interval) -> Interval:
     fields = {**outage.fields, "unmounted": "yes"}
     for at, path, line in unmounts:
         pool, _, dataset = path[1:].partition("/")
-        if at > start and "subvol-" in dataset and dataset in own and not path.startswith(root):
+        is_own_subvolume = at > start and "subvol-" in dataset and dataset in own and not path.startswith(root)
+        # In the pool of another storage, it is a restored or replicated copy.
+        if is_own_subvolume and not storages_on_pool(view, node, pool, start):
             lines = (*outage.evidence[:1], line, *outage.evidence[1:])
             return replace(outage, fields={**fields, "imported_as": pool}, evidence=lines)
     return replace(outage, fields=fields)

@@ -181,7 +181,7 @@ def _pause_at_futile_task(view: TimelineIndex, repair: _ResumeSeries) -> Observa
     is_repeated = sum(gaps_s) > _DOUBLE_CLICK_S
     if not is_repeated and not refused:
         return None
-    sign = min(first, *refused[:1], last, key=lambda task: task.at)
+    sign = min((first, *refused), key=lambda task: task.at)
     suspects = storages_maybe_full(view, first, sign.at)
     has_relapsed = any(_DOUBLE_CLICK_S < gap_s < _SHORTEST_IDLE_S for gap_s in gaps_s)
     defect = Defect(DefectKind.FULL, actual=" or ".join(suspects) if has_relapsed else "", similar=suspects)

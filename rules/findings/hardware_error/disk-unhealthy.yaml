@@ -7,6 +7,7 @@ headline:
   says: "reported {disk.fields.how} (SMART)"
   since: "has reported {disk.fields.how} (SMART)"
   now: "reports {disk.fields.how} (SMART)"
+  lead: "[[The warnings stopped when the disk was removed and one was attached as {swap.fields.dev}, as in a replacement.]]"
   reason: "disk {disk.fields.dev}[[ on {elsewhere}]] reported {disk.fields.how}"
 phrases:
   disk.fields.how:
@@ -33,6 +34,7 @@ per: node
 merge: 1d
 find:
   - {as: disk, state: disk.unhealthy, on: same}
+  - {as: swap, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", closed_by: back}, on: same, between: [disk.start, disk.start], optional: true}
 diagnose:
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
@@ -45,6 +47,9 @@ fix:
   - text: "Copy any data that is stored only on {disk.fields.dev}, then replace the disk. In a redundant pool, use the pool's replacement procedure"
     aim: prevent
     urgency: unprotected
+prevent:
+  - text: "Check the serial number and SMART data of {disk.fields.dev} with `smartctl -x`, and replace it if it is still the same disk"
+    where: {closed_by: back}
 why: |
   A disk with SMART warnings can work for months or fail at any time. Replacing it is safest while its pool still has
   redundancy.

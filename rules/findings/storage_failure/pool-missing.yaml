@@ -28,7 +28,14 @@ merge: 1h
 find:
   - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign, not_activated]}, phase: ""}, on: same}
   - {as: export, event: pool.unmounted, where: {path: "{store.fields.pool}"}, on: same, between: [store.start - 1m, store.start], optional: true}
-  - {as: driver, event: hardware.driver_refused, where: {driver: [mpt2sas, mpt3sas, megaraid_sas, smartpqi, hpsa, aacraid, ahci, nvme]}, on: same, between: [store.start - 3m, store.start], optional: true}
+  - {as: controller, event: hardware.driver_refused, where: {driver: [mpt2sas, mpt3sas, megaraid_sas, smartpqi, hpsa, aacraid, nvme]}, on: same, between: [store.start - 3m, store.start], optional: true}
+  # A controller that failed in earlier boots too, while the pool was there, does not hold it.
+  - as: driver
+    all:
+      - {event: hardware.driver_refused, where: {driver: "{controller.fields.driver}"}, on: same, between: [controller.at, controller.at]}
+      - absence: {event: hardware.driver_refused, where: {driver: "{controller.fields.driver}"}, on: same, between: [store.start - 30d, store.start - 4m]}
+        coverage: best_effort
+    optional: true
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:

@@ -64,6 +64,15 @@ def test_only_a_prompt_second_resume_blames_the_storage(first_task, second, opti
     assert case.repairs == ()
 
 
+def test_a_thin_pool_that_logged_nothing_is_no_suspect():
+    log = with_disks(TaskLog(), vm100="local-lvm")
+    log.others["alpha/etc/pve/storage.cfg"] = "lvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent images\n"
+    for second in (600, 660):
+        log.run(second, second + 1, "qmresume", 100)
+    [pause] = [state for state in log.analyze().history.intervals if state.state == "resumed"]
+    assert (pause.fields["storage"], pause.fields["suspects"]) == ("", "")
+
+
 @pytest.mark.parametrize(("storage", "paused"), [("nas", {"vm:100", "vm:101"}), ("local-lvm", {"vm:100"})])
 def test_a_single_resume_counts_beside_a_paused_vm_on_the_same_storage(storage, paused):
     log = with_disks(TaskLog(), vm100="nas", vm101=storage)
