@@ -1600,6 +1600,17 @@
   general: true
   sample: "job '101-0' is disabled"
 
+- id: smb-mount-failed
+  means: unavailable
+  match: 'mount error: Refer to the mount\.cifs\(8\) manual page'
+  general: true
+  because: "an SMB share could not be mounted"
+  sample: "mount error: Refer to the mount.cifs(8) manual page (e.g. man mount.cifs) and kernel log messages (dmesg)"
+  fix:
+    - text: "Read the reason in the kernel log[[ of {node}]]"
+      on: "{node}"
+      command: "journalctl -k --no-pager | grep CIFS | tail -n 20"
+
 # ssh and every failing Proxmox VE command exit with 255, so these words do not show why the command failed.
 
 - id: command-failed

@@ -60,7 +60,7 @@ class RequestedStops:
                 return replace(unplanned, is_repair=True), repaired
             if failure := _failed_operation(stop, naming):
                 return unplanned, failure
-            blocker = self._blocker_after_request(stop, naming)
+            blocker = _obstacle_to_return(stop, naming) or self._quorum_lost_at_stop(stop)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown)
@@ -85,9 +85,6 @@ class RequestedStops:
         back = shutdown.end or stop.down_to
         losses = self._quorum_losses.touching(*open_span(stop.down_from, back.plus(60) if back else None))
         return next((loss for loss in losses if _has_waited_for(loss, stop)), None)
-
-    def _blocker_after_request(self, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-        return _late_failed_return(stop, naming) or self._quorum_lost_at_stop(stop) or _awaited_storage(stop, naming)
 
     def _blocker_after_boot(self, stop: GuestOutage, shutdown: Finding, naming: SpanIndex[Finding]) -> Finding | None:
         return (
@@ -298,7 +295,15 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
         is_stuck = is_failing or (_hampers_guest(failure, stop) and stop.down_to is not None)
         if is_stuck and _precedes_stop(failure, stop):
             return failure
-    return None
+    return _disk_loss_before(index, stop, naming)
+
+
+def _disk_loss_before(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the loss of a disk soon after which a guest was restarted. Failed writes leave it read-only until then."""
+    first_us, last_us = open_span(stop.down_from, stop.down_to)
+    is_restart = stop.interval.fields.get("request") in ("stop", "reboot") and last_us - first_us <= RESTART_US
+    recent = naming.touching(first_us - RESTART_US, first_us) if is_restart else ()
+    return next((failure for failure in recent if index.guest_reports.disk_losses(stop.guest, [failure])), None)
 
 
 def _time_of_request(stop: GuestOutage, down_from: Instant) -> Instant:
@@ -331,21 +336,17 @@ def _hampers_guest(failure: Finding, stop: GuestOutage) -> bool:
     return failure.class_ == "stuck_lock" or is_inoperable or had_old_data
 
 
-def _late_failed_return(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the first failed start or move of a guest that had been off for a while, if it was then brought up."""
+def _obstacle_to_return(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the first failed start or move of a stopped guest that was then brought up, or the storage it waited for.
+
+    The outage of a storage names a guest that was already off only if it waited.
+    """
     if not stop.planned or stop.down_from is None or stop.down_to is None:
         return None
     during = naming.touching(stop.down_from.us, stop.down_to.us)
     attempts = (failure for failure in during if is_failed_start(failure) or has_held_up_guest(failure))
-    return next((attempt for attempt in attempts if _is_within(stop, start_us(attempt))), None)
-
-
-def _awaited_storage(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the storage that a stopped guest waited for. Its outage names no other guest that was already off."""
-    is_over = stop.planned and stop.down_to is not None
-    during = naming.touching(*open_span(stop.down_from, stop.down_to)) if is_over else ()
-    outages = (each for each in during if each.is_about("storage") and each.course is Course.OUTAGE)
-    return next((outage for outage in outages if _is_within(stop, start_us(outage))), None)
+    outages = (failure for failure in during if failure.is_about("storage") and failure.course is Course.OUTAGE)
+    return next((obstacle for obstacle in (*attempts, *outages) if _is_within(stop, start_us(obstacle))), None)
 
 
 def _failed_preparation(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

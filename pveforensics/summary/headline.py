@@ -250,7 +250,9 @@ def _state_losses_of_quorum(logs: LogContext, incident: AssessedIncident) -> Ite
 def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
     """Return what did more harm than the main failure, and what kept its node from returning."""
     later = incident.later_fault
-    is_news = later is not None and later.headline.because and later not in incident.graver_effects
+    is_news = (
+        later and (later.headline.because or later.class_ == "storage_failure") and later not in incident.graver_effects
+    )
     # A failed start that is over would seem to hold for each of several outages. The list has it with its time.
     graver = incident.graver_effects
     are_past_starts = all(each.impact.effect == "down" and each not in incident.ongoing for each in graver)

@@ -41,17 +41,21 @@ def with_stalled_storage(view: TimelineIndex, node: str, sign: StorageSign, at: 
 
 def _only_mount_with_silent_vm(view: TimelineIndex, node: str, at: Instant) -> str:
     """Return the node's only storage on a disk of its own, if VMs on it, and no others, did not answer pvestatd then."""
-    if guest_in_backup(view, node, at):
-        return ""  # A VM also waits for the target of its backup.
-    setup, store = setup_of(view), view.timeline.metric_store
+    setup = setup_of(view)
     directories = (storage for storage in setup.storages_on(node, at) if storage.type == "dir")
     name = only_name({storage.id for storage in directories if storage.required_mount_point or storage.mounted_by_hand})
-    first, last = at.plus(-HUNG_TASK_CHECK_US / SECOND), next_check_for_hangs(at)
     vmids = {guest.vmid for sid, guest in setup.guests_on([name], at).items() if sid.startswith("vm:")}
+    # A VM also waits for the target of its backup.
+    return name if not guest_in_backup(view, node, at) and _are_only_silent_vms(view, node, vmids, at) else ""
+
+
+def _are_only_silent_vms(view: TimelineIndex, node: str, vmids: set[str], at: Instant) -> bool:
+    first, last = at.plus(-HUNG_TASK_CHECK_US / SECOND), next_check_for_hangs(at)
+    if timed_out := find_timed_out(view, node, first, last):
+        return timed_out <= vmids
+    store = view.timeline.metric_store
     polls = (poll for vmid in vmids for poll in store.latest(MetricSubject("guest", vmid)) if first <= poll.at <= last)
-    lacks_counters = any(poll.is_running and store.bytes_read(poll) is None for poll in polls)
-    timed_out = find_timed_out(view, node, first, last)
-    return name if (lacks_counters or timed_out) and timed_out <= vmids else ""
+    return any(poll.is_running and store.bytes_read(poll) is None for poll in polls)
 
 
 def _storage_of_volume(view: TimelineIndex, node: str, file_system: Mapping[str, str], at: Instant | None) -> str:

@@ -64,9 +64,8 @@ def with_export(view: TimelineIndex, outage: Interval) -> Interval:
     fields = {**outage.fields, "unmounted": "yes"}
     for at, path, line in unmounts:
         pool, _, dataset = path[1:].partition("/")
-        is_own_subvolume = at > start and "subvol-" in dataset and dataset in own and not path.startswith(root)
-        # In the pool of another storage, it is a restored or replicated copy.
-        if is_own_subvolume and not storages_on_pool(view, node, pool, start):
+        # In the pool of a storage, the subvolume is back in place, or is a restored or replicated copy.
+        if at > start and "subvol-" in dataset and dataset in own and _is_unused(view, node, pool, start):
             lines = (*outage.evidence[:1], line, *outage.evidence[1:])
             return replace(outage, fields={**fields, "imported_as": pool}, evidence=lines)
     return replace(outage, fields=fields)

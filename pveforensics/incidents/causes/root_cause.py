@@ -279,17 +279,22 @@ def find_interrupted_fault(view: IncidentView) -> Finding | None:
 
 
 def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Finding | None:
-    """Return a service that failed by itself after its node went down and lasts or delayed a guest, or a stuck lock."""
+    """Return a service or storage that failed after its node went down and lasts or delayed a guest, or a stuck lock."""
     locks = (lock for lock in view.problems if lock.rule in _STUCK_LOCKS and view.head.class_ != "stuck_lock")
     if not view.head.is_node_end:
         return max(locks, key=time_order, default=None)
     delays = {key for outage in outages for key in outage.prolonged_by}
-    for problem in sorted(view.problems, key=time_order):
-        is_independent = problem.class_ == "service_failure" and not view.causes_of.get(problem.id)
-        matters = problem.id in delays or (problem.end is None and problem.recovered_by is None)
-        if is_independent and matters and start_us(problem) > start_us(view.head):
-            return problem
-    return max(locks, key=time_order, default=None)
+    later = (problem for problem in sorted(view.problems, key=time_order) if start_us(problem) > start_us(view.head))
+    fault = next((problem for problem in later if _outlasts_node_end(view, problem, delays)), None)
+    return fault or max(locks, key=time_order, default=None)
+
+
+def _outlasts_node_end(view: IncidentView, problem: Finding, delays: set[str]) -> bool:
+    if problem.class_ == "storage_failure":
+        # The status names one that lasts.
+        return problem.end is not None and not delays.isdisjoint(view.effects_of.get(problem.id, ()))
+    is_independent = problem.class_ == "service_failure" and not view.causes_of.get(problem.id)
+    return is_independent and (problem.id in delays or (problem.end is None and problem.recovered_by is None))
 
 
 def find_lead_up(view: IncidentView) -> list[Finding]:

@@ -204,7 +204,9 @@ def _end_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -> 
 
 def _is_last_of_long_series(failure: Finding, end: Instant) -> bool:
     is_message = failure.ending is not Ending.INTERRUPTED and not end.meaning.is_earliest
-    return is_message and failure.start is not None and end.us - failure.start.us >= MINUTE
+    # One message can date a failure back, and is no series.
+    first = min((line.at for line in failure.evidence if line.at), default=end)
+    return is_message and failure.start is not None and end.us - max(first, failure.start).us >= MINUTE
 
 
 def _working_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -> Entry:

@@ -55,14 +55,18 @@ def test_the_return_of_a_disk_leaves_a_suspended_pool_unconfirmed_with_its_repai
     [incident] = [each for each in case.summary.incidents if each.kind == "pool-suspended"]
     assert incident.status == "unknown"
     [repair] = case.repairs
-    assert [step.role for step in repair.steps] == ["check", "check", "change", "verify"]
+    assert [step.role for step in repair.steps] == ["check", "check", "check", "change", "verify", "verify"]
     assert any("reboot" in remedy.text for remedy in suspension.remedies if remedy.step == "hold")
 
 
-@pytest.mark.parametrize("sign", ["no disk returns", "tasks still hang", "zpool status"])
+@pytest.mark.parametrize("sign", ["no disk returns", "another port", "link reset", "tasks still hang", "zpool status"])
 def test_a_pool_stays_suspended_while_something_shows_it(sign):
     log = suspended_pool()
-    if sign != "no disk returns":
+    if sign == "another port":
+        log.say(800, "kernel: ata2: SATA link up 6.0 Gbps (SStatus 133 SControl 300)")
+    elif sign == "link reset":
+        log.say(605, "kernel: ata5: SATA link up 6.0 Gbps (SStatus 133 SControl 300)")
+    elif sign != "no disk returns":
         log.say(800, "kernel: sd 4:0:0:0: [sdd] Attached SCSI disk")
     if sign == "tasks still hang":
         hang(log, 2900)
@@ -104,9 +108,12 @@ def test_a_stopped_guest_waits_for_its_storage_once_a_start_has_failed(is_start_
     assert unplanned_guests(case) == waiting
 
 
-@pytest.mark.parametrize(("pool", "vmid", "name"), [("tank\\x2dssd", 200, "tank-ssd"), ("other", 201, None)])
+@pytest.mark.parametrize(
+    ("pool", "vmid", "name"), [("tank\\x2dssd", 200, "tank-ssd"), ("other", 201, None), ("spare", 200, None)]
+)
 def test_only_its_own_subvolume_shows_the_new_name_of_a_pool(pool, vmid, name):
     log = maintenance(is_start_tried=True)
+    log.others[STORAGE_FILE] += f"\n{POOL.replace('tank', 'spare')}"
     log.say(995, SUBVOLUME.format(pool, vmid))
     [outage] = fields_of(log.analyze(), "offline")
     assert (outage["unmounted"], outage.get("imported_as")) == ("yes", name)
@@ -127,6 +134,77 @@ def test_a_blocked_journal_dates_a_stall_and_names_a_storage_only_with_a_second_
     assert stall.start.seconds_since(START) == 2950 - 122
     assert [(fields["ids"], fields["devices"]) for fields in fields_of(case, "slow")] == [(storage, "sdb1")]
     assert set(leading_impact(case)) == ({"vm:100"} if storage else set())
+
+
+@pytest.mark.parametrize(
+    "other_reason", [QMP_TIMEOUT.replace("100", "101"), "pvescheduler[950]: INFO: Starting Backup of VM 100 (qemu)"]
+)
+def test_a_silent_vm_names_no_storage_if_it_can_wait_for_another(other_reason):
+    log = node_with(DIRECTORY.format("ssd"), "ssd")
+    log.say(2890, other_reason)
+    log.say(2900, QMP_TIMEOUT)
+    hang(log, 2950, "jbd2/sdb1-8")
+    assert [fields["ids"] for fields in fields_of(log.analyze(), "slow")] == [""]
+
+
+def test_a_poll_names_no_storage_if_two_disks_broke_together():
+    log = node_with(DIRECTORY.format("ssd"), "ssd")
+    for device in ("sdb1", "sdc1"):
+        log.say(600, f"kernel: EXT4-fs ({device}): Remounting filesystem read-only")
+    error = "mkdir /mnt/ssd/images: Input/output error at /usr/share/perl5/PVE/Storage/Plugin.pm line 1919."
+    log.say(608, f"pvestatd[900]: {error}")
+    assert {damage.storages for damage in findings_of(log.analyze(), "filesystem-damaged")} == {()}
+
+
+@pytest.mark.parametrize(("failures", "is_blamed"), [((2000,), True), ((100, 2000), False), ((100,), False)])
+def test_only_a_new_failure_of_a_controller_explains_a_missing_pool(failures, is_blamed):
+    log = node_with(POOL, "tank")
+    for second in failures:
+        log.say(second, "kernel: mpt3sas_cm0: failure at drivers/scsi/mpt3sas/mpt3sas_scsih.c:12348/_scsih_probe()!")
+    log.say(2020, f"pvestatd[900]: {NO_POOL}")
+    [missing] = findings_of(log.analyze(), "pool-missing")
+    assert bool(missing.headline.because) is is_blamed
+
+
+def lost_share():
+    log = node_with("nfs: nas\n\tserver 192.0.2.9\n\texport /vms\n\tpath /mnt/pve/nas\n\tcontent images\n", "nas")
+    log.say(600, "kernel: nfs: server 192.0.2.9 not responding, still trying")
+    return log
+
+
+@pytest.mark.parametrize("is_back", [False, True])
+def test_a_vm_is_not_to_be_stopped_while_its_storage_is_out(is_back):
+    log = lost_share()
+    if is_back:
+        log.say(900, "kernel: nfs: server 192.0.2.9 OK")
+    for second in range(620, 3000, 20):
+        log.say(second, QMP_TIMEOUT)
+    [hung] = findings_of(log.analyze(), "guest-not-answering")
+    assert any(remedy.step == "press" for remedy in hung.remedies) is is_back
+
+
+@pytest.mark.parametrize(("stopped", "is_repair"), [(1300, True), (2500, False)])
+def test_a_restart_soon_after_the_loss_of_a_disk_is_part_of_the_repair(stopped, is_repair):
+    log = lost_share()
+    log.say(900, "kernel: nfs: server 192.0.2.9 OK")
+    log.run(stopped, stopped + 2, "qmstop", 100)
+    log.run(stopped + 20, stopped + 22, "qmstart", 100)
+    assert any(row.planned for row in log.analyze().downtimes) is not is_repair
+
+
+def test_a_reconnected_disk_keeps_a_warning_that_smartd_logs_only_once():
+    log = node_with(POOL, "tank")
+    for second in (100, 160, 220):
+        log.say(
+            second, f"smartd[778]: Device: /dev/sdc [SAT], ATA error count increased from {second} to {second + 60}"
+        )
+    log.say(
+        510,
+        "kernel: sd 2:0:0:0: [sdc] Synchronize Cache(10) failed: Result: hostbyte=DID_BAD_TARGET driverbyte=DRIVER_OK",
+    )
+    log.say(515, "kernel: sd 2:0:0:0: [sdc] Attached SCSI disk")
+    [warning] = findings_of(log.analyze(), "disk-unhealthy")
+    assert warning.end is None
 
 
 @pytest.mark.parametrize(("second", "storages"), [(608, ("ssd",)), (2000, ())])
