@@ -45,7 +45,7 @@ def add_state_at_end(case: Case) -> Case:
 def _with_blockers(index: CaseIndex, guests: Iterable[GuestAtEnd], ongoing: list[Finding]) -> tuple[GuestAtEnd, ...]:
     ids = {failure.id for failure in ongoing}
     return tuple(
-        replace(guest, blockers=find_blockers(index, guest.guest, ids)) if guest.state is GuestState.DOWN else guest
+        replace(guest, blockers=find_blockers(index, guest, ids)) if guest.state is GuestState.DOWN else guest
         for guest in guests
     )
 

@@ -41,7 +41,7 @@ def _word_blocker(index: CaseIndex, guest: str, blocker: Finding) -> str:
         return f"cannot start while {in_mid_sentence(write_clause([blocker], 'present', index), index.nodes)}"
     reason = word_reason([blocker]) or _word_error(index, blocker)
     unstarted = index.record_of(guest).unstarted
-    if unstarted and unstarted.fields.get("at_boot"):
+    if unstarted and unstarted.fields.get("at_boot") and unstarted.fields["managed"] == "no":
         return f"failed to start at boot{reason}, and Proxmox VE does not retry such a start"
     return f"failed to start{reason}"
 
@@ -51,4 +51,4 @@ def _word_error(index: CaseIndex, start: Finding) -> str:
         return f" with the error {quote_error(error)}"
     incident = index.incident_of(start.id)
     has_cause = incident is not None and any(link.effect == start.id for link in incident.links)
-    return "" if has_cause else " for a reason that the logs do not show"
+    return "" if has_cause else " for an unknown reason"

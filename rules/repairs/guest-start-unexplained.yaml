@@ -14,19 +14,19 @@ goal_when:
 steps:
   - {include: check-guest-storage}
   - role: check
-    text: Check that the source of the bind mount of {guest} exists, because the container cannot start without it.
+    text: Check that the source of the bind mount of {guest} has its data. The container cannot start if the source is missing.
     each: bind_sources
     on: "{node}"
-    command: ls -d {item}
-    expect: The path is listed.
-    otherwise: Do not create an empty directory in its place. Mount its file system or move the directory back, and repeat this check.
+    command: timeout -k 5 20 ls -A {item}
+    expect: The files that the container uses are listed.
+    otherwise: Do not start the container on an empty directory. Mount its file system or move the directory back, and repeat this check.
   - role: check
-    text: Check the changed options of {guest} ({edited_options}), because no start has succeeded with them.
+    text: Check the changed options of {guest} ({edited_options}), because the logs show no successful start with them.
     when: edited_options
     on: "{node}"
     command: "{tool} config {vmid}"
     expect: Each has the intended value, and what it refers to exists on the node.
-    otherwise: Correct that option, and continue.
+    otherwise: Correct that option without removing a disk or mount point that the guest needs, and repeat this check.
   - role: change
     text: Start {every_guest} with debug output. The first lines with “produced output” or “ERROR” give the reason.
     unless: is_vm

@@ -8,7 +8,7 @@ steps:
   - role: check
     text: Log in to {guest}, and compare the newest data on each of its disks.
     expect: All disks have the data of the same time, which is either that of the snapshot or that of the stop before the rollback.
-    otherwise: Back up the guest before you repeat the rollback or restore a backup, because both discard what it has written since its start.
+    otherwise: Back up the guest without pruning older backups (`--remove 0`). Only then repeat the rollback or restore a backup, because both discard what it has written since its start.
 examples:
   - name: the guest is unlocked and started
     files:

@@ -28,12 +28,12 @@ steps:
     text: "Repair this failure before you start {guest}: {obstacle_without_fix}."
     when: obstacle_without_fix
   - role: check
-    text: Check that {node} has enough memory for {guest}, because the OOM killer would otherwise terminate it or another guest again.
+    text: Check that {node} has enough memory for {guest}, because the OOM killer could otherwise terminate it or another guest again.
     when: [was_out_of_memory, is_vm]
     on: "{node}"
     command: "grep MemAvailable /proc/meminfo; qm config {vmid} | grep ^memory"
     expect: "`MemAvailable` (in KiB) is well above the `memory` of the VM (in MiB)."
-    otherwise: Lower the memory of the VM with `qm set {vmid} --memory`, or free memory on the node, and repeat this check.
+    otherwise: Lower the memory of the VM with `qm set {vmid} --memory SIZE`, or free memory on the node, such as that of the ZFS ARC, and repeat this check.
   - role: check
     text: Check which addresses {guest} and {address_owner} use. Both are configured with {shared_address}, but a VM can override its cloud-init settings.
     when: shared_address

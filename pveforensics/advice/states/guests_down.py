@@ -67,7 +67,11 @@ def _is_unstarted(context: StateContext, guest: str) -> bool:
 def _need_of(context: StateContext, guest: str, procedure: str, findings: Sequence[Finding]) -> Need:
     if _lacks_configuration(context, guest):
         procedure = _GUEST_DELETED
-    return Need(procedure, guest, _facts(context, guest), findings, guests=(guest,))
+    facts = _facts(context, guest)
+    # The steps of a failed start check its storage, and so have to precede the next start.
+    starts = find_last_failed_start(context.index, guest) if facts.get("was_storage_late") else []
+    findings = [*findings, *(start for start in starts if start not in findings)]
+    return Need(procedure, guest, facts, findings, guests=(guest,))
 
 
 def _lacks_configuration(context: StateContext, guest: str) -> bool:

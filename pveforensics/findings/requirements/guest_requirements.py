@@ -24,7 +24,7 @@ from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import LAPSED_AT, Interval
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import RequirementPurpose, Resource, ResourceKind
 from pveforensics.outages.symptoms.stopped_guests import GuestSymptom, StillDown, SymptomFinder, SymptomKind
@@ -44,6 +44,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     dependencies = dependencies_of_view(view)
     finder = SymptomFinder(view, configuration, intervals)
     symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
+    offline = [state for state in intervals if state.qualified_state == "storage.offline"]
     for sid, symptom in symptoms.items():
         explanations = explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom))
         obstacles = list(map(partial(_test_against_starts, view, finder), explanations))
@@ -51,7 +52,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
-            cleared = "" if cause else _why_cleared(view, configuration, symptom)
+            cleared = "" if cause else _why_cleared(view, configuration, symptom, offline)
             yield from _missing_start(view, symptom, cause, cleared, is_managed=finder.is_managed(sid))
         yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
@@ -165,17 +166,32 @@ def _is_unapplied_bridge(view: TimelineIndex, resource: Resource) -> bool:
     return any(edit.name == resource.name and edit.evidence[0].path.endswith(".new") for edit in added if edit.evidence)
 
 
-def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:
-    """Return `storage_returned` or `corrected` if the collected state has what the last start lacked, or else nothing."""
+def _has_storage_returned(guest: Guest, symptom: GuestSymptom, offline: Sequence[Interval]) -> bool:
+    """Return whether the storages of a guest have stopped failing since its last start. The repair still checks them."""
+    on_node = (outage for outage in offline if outage.node == symptom.node)
+    own = (outage for outage in on_node if not set(guest.storages).isdisjoint(outage.fields.get("ids", "").split()))
+    ends_us = (outage.end.us if outage.end else int(outage.fields.get(LAPSED_AT) or FOREVER_US) for outage in own)
+    tried = symptom.failed_starts[-1].start
+    return tried is not None and tried.us <= max(ends_us, default=0) < FOREVER_US
+
+
+def _why_cleared(
+    view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom, offline: Sequence[Interval]
+) -> str:
+    """Return `storage_returned` or `corrected` if what the last start lacked is there now, or an empty string."""
     guest = configuration.guests.get(symptom.guest)
-    if guest is None or not symptom.failed_starts or not symptom.evidence:
+    if guest is None or not symptom.failed_starts or symptom.still_down is not StillDown.SHOWN:
         return ""
     error = TaskError.of_task(symptom.failed_starts[-1])
+    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
+    is_listed = bool(symptom.evidence) and any(statuses)
+    has_returned = statuses == {"active"} if is_listed else _has_storage_returned(guest, symptom, offline)
+    if has_returned and error.is_one_of("errors_about_late_storage"):
+        return "storage_returned"
+    if not symptom.evidence:
+        return ""
     if error.is_one_of("errors_about_locks"):
         return "" if guest.lock else "corrected"
-    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
-    if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
-        return "storage_returned"
     return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""
 
 

@@ -6,7 +6,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import REQUIREMENT_RULE, is_current_failed_start
 from pveforensics.incidents.linking.links import reach_all
-from pveforensics.model import Finding
+from pveforensics.model import Finding, GuestAtEnd
 from pveforensics.model.outages import Aspect
 
 _NEEDED_BY_START = (Aspect.STORAGE, Aspect.POOL, Aspect.UNLOCKED, Aspect.QUORUM, Aspect.PMXCFS)
@@ -26,11 +26,13 @@ def find_failed_needs(index: CaseIndex, guest: str) -> list[Finding]:
     return list(filter(_breaks_need, index.in_order(index.look_up(ancestors))))
 
 
-def find_blockers(index: CaseIndex, guest: str, ongoing: Container[str]) -> tuple[str, ...]:
+def find_blockers(index: CaseIndex, state: GuestAtEnd, ongoing: Container[str]) -> tuple[str, ...]:
     """Return the IDs of those that last and of the lost storages of the guest, and then that of the start."""
-    storages = (failure for failure in index.failures_naming(guest) if failure.breaks(Aspect.STORAGE))
-    lasting = (failure for failure in (*find_failed_needs(index, guest), *storages) if failure.id in ongoing)
-    return tuple(dict.fromkeys(blocker.id for blocker in (*lasting, *find_last_failed_start(index, guest))))
+    storages = (failure for failure in index.failures_naming(state.guest) if failure.breaks(Aspect.STORAGE))
+    lasting = (failure for failure in (*find_failed_needs(index, state.guest), *storages) if failure.id in ongoing)
+    # What fails on the node that a guest has left does not keep it from starting on its present one.
+    local = (failure for failure in lasting if state.node in failure.nodes or not state.node)
+    return tuple(dict.fromkeys(blocker.id for blocker in (*local, *find_last_failed_start(index, state.guest))))
 
 
 def _breaks_need(cause: Finding) -> bool:

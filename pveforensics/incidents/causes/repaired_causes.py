@@ -13,6 +13,8 @@ from pveforensics.model.actions import Action, Verb
 
 IN_MEMORY = "/run/"
 _DEVICE_LINKS = "/dev/zvol/"
+_NEEDED_FROM_HOST = ("lxc.", "mp", "dev", "hostpci", "usb", "args", "hookscript", "affinity")
+"""These options refer to something on the node, so they can fail a start whose error does not name them."""
 
 
 def explain_by_repair(
@@ -46,7 +48,8 @@ def _name_lack(index: CaseIndex, failure: Finding, response: IncidentResponse) -
     if lacks_path_in_hook(failure) or _was_followed_by_other_attempt(fix, response):
         return ""
     is_removal = fix.verb is Verb.REMOVE or (fix.phrase is not None and fix.phrase.verb == Verb.REMOVE)
-    if is_removal and len(fix.options) == 1 and fix.guest in failure.guests and is_failed_start(failure):
+    is_one_suspect = len(fix.options) == 1 and fix.options[0].startswith(_NEEDED_FROM_HOST)
+    if is_removal and is_one_suspect and fix.guest in failure.guests and is_failed_start(failure):
         return f"its {fix.options[0]} option prevented the start"
     return "its disk was full" if _has_enlarged_root(failure, fix) else ""
 

@@ -1,7 +1,20 @@
 """A guest that is down has its blockers in the report, and no repair starts it into the same failure."""
 
 import pytest
-from support.bundles.storage_logs import CFG, END, FILES, NODE, analyzed, polls, procedures, reboot, task, task_of_boot
+from support.bundles.pve import case
+from support.bundles.storage_logs import (
+    CFG,
+    END,
+    FILES,
+    NODE,
+    analyzed,
+    polls,
+    procedures,
+    reboot,
+    stamp,
+    task,
+    task_of_boot,
+)
 from support.checks.invariants import find_contradictions
 
 CONFIG = f"{NODE}/qemu-server/100.conf"
@@ -77,7 +90,7 @@ def test_a_storage_that_has_returned_blocks_nothing_but_the_start_at_boot_is_not
 
 def test_a_start_by_a_user_is_not_called_one_at_boot():
     report = analyzed(*failed_boot(QEMU_EXITED), *failed(task(1500, "qmstart", 100), QEMU_EXITED), files=AT_BOOT)
-    assert "for a reason that the logs do not show" in report.at_end.brief
+    assert "for an unknown reason" in report.at_end.brief
     assert "at boot" not in report.at_end.brief
 
 
@@ -132,3 +145,26 @@ def test_the_only_option_that_was_removed_before_a_start_worked_is_its_likely_ca
     attempt = *task(90, "qmshutdown", 100), *failed(task(100, "qmstart", 100), QEMU_EXITED)
     report = analyzed(*RUNNING, *attempt, (400, f"sudo[9]:      {sed}"), *task(410, "qmstart", 100), files=AT_BOOT)
     assert (f"its {option} option" in report.summary.headline) == is_cause
+
+
+def test_a_removed_option_that_cannot_fail_a_start_is_not_its_cause():
+    attempt = *task(90, "qmshutdown", 100), *failed(task(100, "qmstart", 100), QEMU_EXITED)
+    report = analyzed(*RUNNING, *attempt, update(400, "-delete tablet"), *task(410, "qmstart", 100), files=AT_BOOT)
+    assert "tablet" not in report.summary.headline
+
+
+def test_a_storage_that_was_late_for_a_moment_is_checked_before_a_plain_start():
+    report = analyzed(*failed_boot(OFFLINE), *polls(OFFLINE, 1080, 1100), files=ON_NAS)
+    assert "guest-start-error" not in procedures(report)
+    check, start, *_ = (step.remedy.command for step in report.steps if step.immediate)
+    assert "pvesm status" in check
+    assert start == "qm start 100"
+
+
+def test_guests_that_a_renamed_node_cannot_start_are_not_down_on_request():
+    renamed = 900, "systemd-hostnamed[29]: Changed static hostname to 'alpha'"
+    lines = sorted((*RUNNING, renamed, *task_of_boot(1010, "qmshutdown", 100), *reboot(1000)))
+    log = "".join(f"{stamp(at).isoformat()} {'attic' if at < 900 else 'alpha'} {text}\n" for at, text in lines)
+    report = case({"alpha/var/log/syslog": log, CONFIG.replace("nodes/alpha", "nodes/attic"): AT_BOOT[CONFIG]})
+    assert "guests-under-former-name" in {finding.rule for finding in report.findings}
+    assert [outage.planned for outage in report.guest_outages] == [False]
