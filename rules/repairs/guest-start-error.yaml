@@ -24,14 +24,14 @@ examples:
         HEALTH_WARN 96 slow ops, oldest one blocked for 900 sec, daemons [osd.3,osd.5] have slow ops.
         [WRN] SLOW_OPS: 96 slow ops, oldest one blocked for 900 sec, daemons [osd.3,osd.5] have slow ops.
     expect: {commands: [ceph -s, qm start 140], says: [Stop until Ceph works]}
-  - name: the pool is suspended
+  - name: the pool is unavailable
     files:
       alpha/terminal.txt: |
         root@alpha:~# qm start 140
         timeout waiting on systemd
         root@alpha:~# zpool status
           pool: tank
-         state: SUSPENDED
+         state: UNAVAIL
         config:
 
         	NAME        STATE     READ WRITE CKSUM

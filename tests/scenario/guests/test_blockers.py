@@ -168,3 +168,12 @@ def test_guests_that_a_renamed_node_cannot_start_are_not_down_on_request():
     report = case({"alpha/var/log/syslog": log, CONFIG.replace("nodes/alpha", "nodes/attic"): AT_BOOT[CONFIG]})
     assert "guests-under-former-name" in {finding.rule for finding in report.findings}
     assert [outage.planned for outage in report.guest_outages] == [False]
+
+
+def test_a_suspended_pool_is_resumed_and_verified_before_the_start():
+    start = "root@alpha:~# qm start 140\ntimeout waiting on systemd\n"
+    devices = "\tNAME STATE READ WRITE CKSUM\n\ttank UNAVAIL 0 0 0\n\t  sdb FAULTED 3 9 0\n"
+    status = f"root@alpha:~# zpool status\n  pool: tank\n state: SUSPENDED\nconfig:\n\n{devices}"
+    planned = commands(case({"alpha/terminal.txt": start + status}))
+    between = planned[planned.index("zpool clear tank") : planned.index("qm start 140")]
+    assert any("zpool status" in command for command in between)
