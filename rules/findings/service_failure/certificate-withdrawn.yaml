@@ -8,6 +8,8 @@ course: outage
 headline:
   subject: "The web interface[[ on {node}]]"
   says: "likely failed"
+  since: "has likely been failing"
+  now: "is likely failing"
   recovered: "was served with the default certificate again"
   because: "its new custom certificate was unusable"
   inferred: true

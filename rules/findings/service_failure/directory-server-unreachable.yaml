@@ -8,6 +8,8 @@ intermittent: true
 headline:
   subject: "Logins with directory accounts[[ on {node}]]"
   says: "failed"
+  since: "have been failing"
+  now: "are failing"
   recovered: "worked again"
   because: "the server of their realm could not be reached ({refusal.fields.reason})"
   mechanism: "Each login in an LDAP or Active Directory realm needs its server. The realms pam and pve do not."
