@@ -43,6 +43,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
                 # A sample has the time at which its poll began, and that poll may still have waited for the storage.
                 yield from islice(_samples(view, storage, last_error), 1, 2)
                 yield from _while_samples_stopped(view, storage, last_error)
+                yield from _next_mount(view, storage, last_error)
 
 
 def observe_unmounted_shares(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
@@ -193,6 +194,14 @@ def _end_of_poll(view: TimelineIndex, node: str, began: Instant) -> Instant:
         if ended.seconds_since(began) <= float(slow.fields["seconds"]):
             return ended
     return began
+
+
+def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:
+    """Yield a mount of the storage with which its errors stopped."""
+    until = last_error.plus(POLL_S)
+    for at, event in view.events_between(storage.node, last_error.us, until.us, "storage.mount_changed"):
+        if storage.name in storages_mounted_by(view, event):
+            yield Observation(storage, at, None, event.evidence[:1])
 
 
 def _has_lasted_until_boot_end(view: TimelineIndex, outage: Interval, end: Instant) -> bool:
