@@ -33,6 +33,10 @@
   verdict: trouble
   diagnose: [kernel-log, pci]
   rules: [interrupt-switched-off]
+- signatures: [hba-probe-failed]
+  verdict: trouble
+  diagnose: [kernel-log, pci]
+  rules: [device-refused, pool-missing]
 - kinds: [hardware.device_stuck, hardware.driver_refused]
   verdict: trouble
   diagnose: [kernel-log, pci]

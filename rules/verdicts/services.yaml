@@ -75,6 +75,7 @@
   verdict: depends
   when: It is harmless while the node creates or joins a cluster. Otherwise, the web interface is unavailable.
   diagnose: [certificate, cluster-services]
+  rules: [proxy-without-certificate]
 - kinds: [cert.mismatch, cert.renew_failed]
   verdict: trouble
   diagnose: [certificate, cluster-services]
