@@ -127,7 +127,10 @@ def test_a_guest_of_a_standalone_node_starts_after_its_node_without_waiting_for_
     (example,) = (example for example in procedure.examples if example.name.endswith("does not wait for quorum"))
     repairs = case_of_example(example, PACK).repairs
     commands = [step.command for repair in repairs for step in repair.steps if step.command]
-    assert commands == ["systemctl is-active pve-cluster pvedaemon pvestatd", "qm start 103", "qm status 103"]
+    services, memory, *start = commands
+    assert services == "systemctl is-active pve-cluster pvedaemon pvestatd"
+    assert "MemAvailable" in memory  # The OOM killer had stopped the VM.
+    assert start == ["qm start 103", "qm status 103"]
 
 
 @pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)

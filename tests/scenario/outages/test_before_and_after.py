@@ -30,7 +30,7 @@ SEED = 80
 CAUSES = {
     "idmap-not-delegated": "lacked the range root:44:1",
     "access-log-owned-by-root": "/var/log/pveproxy/access.log",
-    "shutdown-holds-lock": "shutdown task",
+    "shutdown-holds-lock": "pending shutdown",
     "config-db-duplicate": "database",
 }
 
