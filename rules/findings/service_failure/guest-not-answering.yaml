@@ -69,12 +69,21 @@ diagnose:
 avoid:
   - text: "Do not force-stop a VM that is waiting for its storage, because it resumes when the storage responds again"
 fix:
+  - text: "Wait until QEMU has finished the snapshot operation and this command responds"
+    aim: restore
+    on: "{node}"
+    command: "qm status {snapshot.fields.tid} --verbose"
+    caution: "Do not stop, reset or unlock {snapshot.fields.guest} before then, because that can damage a qcow2 image."
+    forbids: ["qm stop {snapshot.fields.tid}", "qm reset {snapshot.fields.tid}", "qm unlock {snapshot.fields.tid}"]
+    expect: "`qmpstatus: running`, and no QMP timeout. A large image can take hours."
+    while: lasting
+    where: {snapshot.fields.type: {not: ""}}
   - text: "If the VM is waiting for a storage, restore that storage; otherwise, stop the VM and start it again"
     acts: [restart guest]
     aim: restore
     follows_check: true
     while: lasting
-    where: {awaited.fields.storage: ""}
+    where: {awaited.fields.storage: "", snapshot.fields.type: ""}
 why: |
   A VM whose QEMU process does not respond cannot be shut down, migrated or backed up, and the GUI shows it with a gray
   question mark. A common cause is blocked storage I/O.

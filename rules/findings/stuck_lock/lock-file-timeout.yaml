@@ -27,6 +27,12 @@ find:
     for_each: storage
   - {as: memory, absence: {state: memory.short, on: same, between: [lock.start - 10m, lock.end + 10m]}, coverage: best_effort}
   - {as: held, snapshot: lock_file, where: {paths: {has: "{lock.fields.file}"}}, on: same, optional: true}
+  # The repair `lock-holder` names this task, so that nobody has to search for it.
+  - as: holder
+    any:
+      - {state: lock.held, where: {guest: "vm:{lock.fields.vmid}", why: unfinished, closed_by: ""}, on: same, between: [lock.start, lock.end]}
+      - {state: lock.held, where: {guest: "ct:{lock.fields.ctid}", why: unfinished, closed_by: ""}, on: same, between: [lock.start, lock.end]}
+    optional: true
   # The rules for failed tasks report a backup that waited for another one, and the single timeout of a pasted task log.
   - as: task
     absence:
@@ -36,14 +42,21 @@ find:
     coverage: best_effort
 guests: ["vm:{lock.fields.vmid}", "ct:{lock.fields.ctid}", "vm:{lock.fields.migrated}"]
 storages: "{lock.fields.storage}"
-diagnose: []
+diagnose:
+  - text: "Check which process holds the lock file"
+    on: "{node}"
+    # Errors name /var/lock, which is a link, and lslocks prints its target.
+    command: 'timeout -k 5 20 lslocks -u -o COMMAND,PID,MODE,PATH | grep " $(readlink -m {lock.fields.file})$"'
+    expect: "no output if the lock has been released. A `*` after the mode marks a process that is only waiting for the lock."
+    where: {holder.fields.guest: ""}
 avoid:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 fix:
-  - text: "Check which process holds the lock file, and whether it is waiting for a storage or an unresponsive guest. Stop it if it hangs"
+  - text: "If the process that holds the lock is waiting for a storage, restore that storage. Otherwise, let it finish, and stop it only if it hangs"
     aim: restore
-    on: "{node}"
-    command: "timeout -k 5 20 lslocks -u -o COMMAND,PID,PATH | grep -E 'pve|qemu-server|vzdump'"
+    caution: "Do not stop a restore, rollback, migration, disk move or snapshot task, because that can leave disks incomplete."
+    follows_check: true
+    where: {holder.fields.guest: ""}
 why: |
   A file lock is released when its process exits. A process that is blocked on storage I/O holds the lock until the
   storage responds.
