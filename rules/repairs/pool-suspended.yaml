@@ -20,20 +20,27 @@ steps:
     otherwise: If the command times out or finds no such pool, stop, and collect again. With any other state, skip to {next_step}.
     skip_past: resume
   - role: check
-    text: Check that the node detects every device that `zpool status` lists, and that their errors have stopped.
+    text: Check that the node detects the devices that `zpool status` lists, and that their errors have stopped.
     on: "{node}"
     command: "lsblk -o NAME,SIZE,MODEL,SERIAL; dmesg -T | tail -n 100"
-    expect: All devices are listed, and the kernel has logged no error for them since they returned.
-    otherwise: Reconnect the missing devices, because the pool would be suspended again and can lose pending writes. Then repeat this check.
+    expect: All devices are listed, or enough that each mirror or RAIDZ group is within its redundancy. The kernel has logged no error for them since they returned.
+    otherwise: Stop, because the pool would be suspended again and can lose pending writes. If a needed device is dead, keep all disks unchanged for data recovery. If it is only disconnected, reconnect it, and repeat this check.
   - role: check
     text: If another host can reach these devices, as through iSCSI or a shared enclosure, run `zpool list` there.
     expect: No other host has imported the pool since it was suspended.
     otherwise: Stop. Resuming it would corrupt the pool, and without `multihost=on` ZFS does not prevent that.
   - role: change
-    name: resume
-    text: Resume the pool. If that hangs or fails although all devices are present, only a reboot of the node helps, which loses the pending writes.
+    text: Resume the pool.
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
+  - role: check
+    name: resume
+    text: Check the result of `zpool clear`. With `multihost=on`, it refuses a pool that another host has imported.
+    expect: The command has returned without an error.
+    otherwise: >-
+      Stop. If the error mentions another host, do not resume or import the pool on this node.
+      In any other case, a reboot is the last resort. It loses the pending writes and stops every guest of the node,
+      so first migrate or shut down the guests on other storages.
   - role: verify
     text: Verify the pool.
     on: "{node}"
@@ -54,6 +61,17 @@ examples:
         Mar 14 02:13:07 alpha kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {commands: [zpool status -v tank, lsblk, zpool clear tank], never: [zpool export]}
+  - name: the pool may be imported elsewhere, so a reboot follows only a failed check
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.
+    expect: {says: [do not resume or import the pool, a reboot is the last resort, first migrate or shut down], never: [reboot]}
+  - name: a disk may be dead
+    lines:
+      alpha: |
+        Mar 14 02:13:02 alpha kernel: critical medium error, dev sdd, sector 1239 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0
+        Mar 14 02:13:07 alpha kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.
+    expect: {says: [within its redundancy, keep all disks unchanged]}
   - name: its disk comes back, which does not resume it
     lines:
       alpha: |
