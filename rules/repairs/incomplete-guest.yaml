@@ -18,7 +18,7 @@ steps:
     command: ha-manager set {guest} --state disabled
     when: is_ha
   - role: change
-    text: Repeat the rollback with `{tool} rollback {vmid}` and the name of the same snapshot. This discards all changes since that snapshot.
+    text: Fix any error in the log of that task. Repeat the rollback with `{tool} rollback {vmid}` and the name of the same snapshot. This discards all changes since that snapshot.
     on: "{node}"
     when: task=rollback
     hands_over: true

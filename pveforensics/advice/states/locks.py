@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
+from pveforensics.advice.states.remaining_causes import can_have_replaced_disks
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
@@ -60,23 +61,29 @@ def _writes_disks(task: GuestRequest) -> bool:
     return task.definition.noun in ("create", "restore", "rollback")
 
 
+def _has_failed_partway(task: GuestRequest) -> bool:
+    if task.definition.noun == "rollback":  # It reverts one disk at a time.
+        return task.has_failed and can_have_replaced_disks(task)
+    error = look_up_error(task.status)
+    return error is not None and error.meaning.id == "live-restore-failed"
+
+
 def _find_unfinished_write(tasks: Sequence[GuestRequest]) -> GuestRequest | None:
     """Return the task that left the disks incomplete, unless the guest was replaced, removed or started since.
 
-    A task that fails before it writes leaves no lock, and so refuses no later task.
+    A restore that fails before it writes leaves no lock to refuse a later task.
     A VM that was started after a failed restore or import has the repair `started-after-failed-restore`.
     """
     unfinished = last_failed = None
     for task in tasks:
-        error = look_up_error(task.status)
         is_replaced = task.has_succeeded and (_writes_disks(task) or task.type in REMOVING_TASKS)
         if is_replaced or task.has_started_guest:
             unfinished = last_failed = None
-        elif error and error.meaning.id == "live-restore-failed":
-            unfinished = last_failed = task
         elif lock := lock_in_error(task.status):
             if last_failed and lock in last_failed.definition.locks and (last_failed.end or last_failed.at) <= task.at:
                 unfinished = last_failed
+        elif _has_failed_partway(task):
+            unfinished = last_failed = task
         elif _writes_disks(task):
             last_failed = task
     return unfinished

@@ -47,7 +47,7 @@ def _failed_rollbacks(context: StateContext, incident: AssessedIncident) -> Iter
     """Yield the guests that were started after a failed rollback. It reverts one disk at a time, so a start proves nothing."""
     for guest in dict.fromkeys(guest for problem in incident.view.problems for guest in problem.guests):
         tasks = requests_between(context.view, guest, 0, FOREVER_US)
-        last = next(filter(_can_have_replaced_disks, reversed(tasks)), None)
+        last = next(filter(can_have_replaced_disks, reversed(tasks)), None)
         if last is None or last.has_succeeded or last.definition.noun != "rollback":
             continue
         start = next((task for task in tasks if task.has_started_guest and task.at > last.at), None)
@@ -56,7 +56,8 @@ def _failed_rollbacks(context: StateContext, incident: AssessedIncident) -> Iter
             yield Need("leftover-failed-rollback", guest, facts, (incident.view.head,), guests=(guest,))
 
 
-def _can_have_replaced_disks(task: GuestRequest) -> bool:
+def can_have_replaced_disks(task: GuestRequest) -> bool:
+    """Return whether a task replaces or removes disks, and was not refused before it began."""
     error = look_up_error(task.status)
     is_refused = error is not None and error.meaning.id in _REFUSED_ROLLBACKS
     return task.type in REPLACING_TASKS | REMOVING_TASKS and not is_refused

@@ -84,3 +84,20 @@ def test_a_rollback_is_repeated_only_if_no_start_has_succeeded(status, is_repeat
     refused = failed(1000, "qmstart", "VM is locked (rollback)")
     report = analyzed(*rollback, *refused, *failed(2000, "qmstart", status), *OTHER_ERROR)
     assert ("incomplete-guest" in procedures(report)) is is_repeated
+
+
+@pytest.mark.parametrize(
+    ("error", "later", "is_incomplete"),
+    [
+        ("zfs error: cannot rollback 'tank/vm-100-disk-1': dataset is busy", (), True),
+        ("command '/usr/bin/qemu-img snapshot -a old /a/vm-100-disk-1.qcow2' failed: exit code 1", (), True),
+        ("zfs error: cannot rollback 'tank/vm-100-disk-1': dataset is busy", task(500, "qmrollback", 100), False),
+        ("can't rollback, 'old' is not most recent snapshot on 'thin:vm-100-disk-0'", (), False),
+        ("can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout", (), False),
+    ],
+    ids=["zfs", "qcow2", "repeated", "refused", "lock file"],
+)
+def test_a_rollback_that_fails_partway_is_unfinished_without_a_lock(error, later, is_incomplete):
+    report = analyzed(*failed(100, "qmrollback", error), *later)
+    assert ("incomplete-guest" in procedures(report)) is is_incomplete
+    assert not is_started(report)
