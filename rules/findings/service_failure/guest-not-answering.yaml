@@ -79,6 +79,7 @@ fix:
     while: lasting
     where: {snapshot.fields.type: {not: ""}}
   - text: "If the VM is waiting for a storage, restore that storage; otherwise, stop the VM and start it again"
+    caution: "Do not stop the VM while one of its snapshot, migration or disk move tasks is running."
     acts: [restart guest]
     aim: restore
     follows_check: true
