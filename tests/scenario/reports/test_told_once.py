@@ -24,7 +24,7 @@ def statements_of(name, *parts):
         ("timer-starts-corrected-vm", "to 48"),
         ("oom-in-container", "terminated celery"),
         ("wrong-guest-destroyed", "lost"),
-        ("snapshot-gone-from-pool", "could not find any snapshots"),
+        ("snapshot-gone-from-pool", "a snapshot that a disk no longer has"),
         ("backup-killed", "the guest was locked"),
     ],
 )

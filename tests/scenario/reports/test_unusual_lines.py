@@ -101,9 +101,9 @@ def test_a_redacted_report_masks_the_unknown_words_of_a_line(tmp_path):
         assert "quuxwerk" not in text
 
 
-@pytest.mark.parametrize(
-    ("episode", "cause"),
-    [("11-root-password-expires", "expired password for user root"), ("55-memory-error-kills-vm", "Sending SIGBUS")],
-)
-def test_a_recorded_cause_that_no_rule_links_is_quoted(episode, cause):
-    assert cause in " ".join(quoted(shared_case(EPISODES / episode / "cluster.tgz")))
+def test_a_recorded_cause_that_no_rule_links_is_quoted():
+    assert "Sending SIGBUS" in " ".join(quoted(shared_case(EPISODES / "55-memory-error-kills-vm" / "cluster.tgz")))
+
+
+def test_nothing_is_quoted_below_a_cause_that_a_rule_explains():
+    assert not quoted(shared_case(EPISODES / "11-root-password-expires" / "cluster.tgz"))
