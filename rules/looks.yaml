@@ -136,6 +136,9 @@
 - id: logins
   text: List the latest failed logins.
   command: "journalctl -u pvedaemon --no-pager | grep 'authentication failure' | tail -n 50"
+- id: root-expiry
+  text: Check when the password and the account of root expire.
+  command: "chage -l root"
 - id: proxy-log
   text: Read the latest messages of the web interface.
   command: "journalctl -u pveproxy -u pvedaemon -n 100 --no-pager"

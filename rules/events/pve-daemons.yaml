@@ -229,6 +229,22 @@
       fields: {reason: No route to host}
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=ldap bind failed: Invalid credentials'
+- id: auth-bind-failed
+  kind: auth.bind_failed
+  says: A login failed because its LDAP realm could not bind to the directory server. The user's password was not checked.
+  program: [pvedaemon]
+  match: 'authentication failure; rhost=\S* user=\S*@(?P<realm>[^\s@]+) msg=ldap bind failed: (?P<reason>(?:.{0,120}\b(?P<code>52e|Invalid credentials)\b)?.*)'
+  storm: true
+  versions: PVE 6-9
+  source: 'proxmox/pve-common:src/PVE/LDAP.pm (only ldap_bind adds this prefix, and users bind through auth_user_dn)'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=ldap bind failed: Invalid credentials'
+      fields: {realm: corp, reason: Invalid credentials, code: Invalid credentials}
+    - line: 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=ldap bind failed: anonymous bind disallowed'
+      fields: {realm: corp, reason: anonymous bind disallowed}
+  not:
+    - 'Mar  4 02:14:31 alpha pvedaemon[1501]: authentication failure; rhost=::ffff:192.0.2.40 user=ada@corp msg=Invalid credentials'
 - id: auth-account-locked
   kind: auth.locked
   says: A system account was locked after several wrong passwords.

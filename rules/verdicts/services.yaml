@@ -28,8 +28,12 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
-- kinds: [ssh_root_expired, auth.server_unreachable]
+- kinds: [ssh_root_expired]
   verdict: trouble
+  diagnose: [root-expiry]
+- kinds: [auth.server_unreachable, auth.bind_failed]
+  verdict: trouble
+  diagnose: [logins]
 - kinds: [unit.run]
   where: {name: [kdump-tools-dump, emergency, rescue]}
   verdict: depends

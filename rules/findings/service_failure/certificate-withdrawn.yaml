@@ -11,11 +11,11 @@ headline:
   since: "has likely been failing"
   now: "is likely failing"
   recovered: "was served with the default certificate again"
-  because: "its new custom certificate was unusable"
+  because: "the new custom certificate was unusable"
   inferred: true
   lead: "Despite another restart of pveproxy, no login is logged until the certificate was removed."
   mechanism: "pveproxy logs no error if a key does not match its certificate, but clients then cannot connect."
-  question: "What was wrong with the certificate. It may have caused only a browser warning."
+  question: "Which error the clients saw."
 criticality: medium
 severity_reason: "the web interface and API need a usable certificate"
 confidence: 0.85

@@ -62,7 +62,7 @@ examples:
       alpha: |
         Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve
         Mar 14 02:00:05 alpha systemd[1]: Started cron.service.
-        Mar 14 02:13:07 alpha pvedaemon[372]: authentication failure; rhost=::ffff:192.0.2.9 user=ada@corp msg=ldap bind failed: Invalid credentials
+        Mar 14 02:13:07 alpha pvedaemon[372]: authentication failure; rhost=::ffff:192.0.2.9 user=ada@corp msg=Invalid credentials
         Mar 14 02:15:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
   - name: no logs

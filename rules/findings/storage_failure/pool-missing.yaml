@@ -10,7 +10,7 @@ headline:
   now: "is missing"
   recovered: "became available again"
   nodes_after: on
-  because: "[[it had been imported as {store.fields.imported_as}]][[the {driver.fields.driver} driver could not initialize a disk controller]]"
+  because: "[[the pool had been imported as {store.fields.imported_as}]][[the {driver.fields.driver} driver could not initialize a disk controller]]"
   inferred: true
   lead: "[[{store.fields.unmounted}]]"
   consequence: "Guests with disks on it cannot start while it is not imported."

@@ -177,7 +177,7 @@ def test_a_requested_pause_is_no_failure(tmp_path):
     ("name", "end", "downtimes_s"),
     [
         ("idmap-not-delegated", "00:00:47", [405]),
-        ("access-log-owned-by-root", "00:09:59", []),
+        ("access-log-owned-by-root", "00:09:58", []),
         ("shutdown-holds-lock", "00:13:05", [45]),
         ("config-db-duplicate", "00:06:09", [637, 669, 709, 585, 608]),
     ],
@@ -201,6 +201,6 @@ def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
     [*_, restart] = outages[Capability.parse("running:ct:300")]
     signs = (restart.last_worked, *restart.failures, restart.worked_again)
     assert [sign.at.iso()[11:19] for sign in signs] == ["01:18:38", "01:44:57", "01:46:13", "01:46:56"]
-    for capability, end in (("quorum@pmx-b", "01:25:19"), ("web@pmx-b", "01:41:07")):
+    for capability, end in (("quorum@pmx-b", "01:25:19"), ("web@pmx-b", "01:41:06")):
         [outage] = outages[Capability.parse(capability)]
         assert outage.worked_again.at.iso()[11:19] == end

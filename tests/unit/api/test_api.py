@@ -157,7 +157,7 @@ def test_a_loaded_case_gives_the_same_outputs(case, tmp_path):
 
 @pytest.mark.parametrize("table", ["events", "intervals"])
 def test_a_table_that_lacks_rows_says_so(load_changed, table):
-    with pytest.warns(pf.PveForensicsWarning, match=rf"only \d+ of 50,000 {table}"):
+    with pytest.warns(pf.PveForensicsWarning, match=rf"only \d{{1,3}}(,\d{{3}})* of 50,000 {table}"):
         load_changed(**{f"{table}_total": 50_000}).to_pandas(table)
 
 
