@@ -66,14 +66,14 @@ def mark_key_rows(rows: Sequence[Entry]) -> list[Entry]:
 def shorten(entries: Sequence[Entry]) -> list[Entry]:
     """Return the rows that the list has room for.
 
-    Among those of one weight, the work of HA and the boots gives way first, and then whatever is in the middle.
+    Within one weight, the work of HA and the boots gives way first, then whatever is in the middle, and key rows last.
     """
     last = len(entries) - 1
 
-    def rank(position: int) -> tuple[Weight, bool, int]:
+    def rank(position: int) -> tuple[Weight, bool, bool, int]:
         entry = entries[position]
         is_routine = any(action.is_of_system and action.has_succeeded is not False for action in entry.actions)
-        return entry.weight, is_routine or entry.is_boot, min(position, last - position)
+        return entry.weight, not entry.is_key, is_routine or entry.is_boot, min(position, last - position)
 
     needed = sum(entry.weight <= Weight.IMPORTANT for entry in entries)
     most_rows = min(MOST_ROWS, max(needed, USUAL_ROWS))
