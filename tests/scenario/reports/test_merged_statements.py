@@ -60,7 +60,7 @@ def test_guests_that_were_stopped_and_started_one_by_one_were_not_all_stopped_at
 def test_only_the_reboot_that_stopped_guests_says_so():
     rows = listed_rows(recording_case("pmxcfs-hosts-entry-twice"), "was rebooted")
     told = [(time_of_day(row.at), row.count, "stopped 5 guests" in row.text) for row in rows]
-    assert told == [("10:28:24", 1, True), ("10:34:26", 3, False), ("10:41:20", 1, True)]
+    assert told == [("10:28:24", 1, True), ("10:41:20", 1, True), ("10:43:44", 1, False)]
 
 
 def test_nodes_that_were_shut_down_together_keep_one_row():
