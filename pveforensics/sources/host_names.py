@@ -5,7 +5,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from ipaddress import ip_address
-from itertools import chain, groupby, pairwise
+from itertools import chain, groupby, pairwise, takewhile
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -21,6 +21,7 @@ _STOPPED = ("clean_", "journal_stopped")
 """The kinds of the lines that a machine logs while it shuts down begin like this."""
 _LAST_LINES = 10
 _CLUSTER_DAEMONS = frozenset({"corosync", "pmxcfs"})
+_EARLY_BOOT_S = 30
 _MAX_DOWNTIME_S = 900
 """A machine that reboots under a new name is down for at most this long."""
 _NODE_NUMBER = LazyPattern(r"\d+|(?<=[-_.])[a-z]$", re.IGNORECASE)
@@ -58,9 +59,8 @@ def is_address(text: str) -> bool:
 def find_former_names(scan: ScannedLog) -> dict[str, str]:
     """Map each former name of a renamed machine to its next name.
 
-    A log shows a rename if the old name appears only before, and the new name only after, a restart or a line that sets
-    the new name. Across a restart, names that differ only in their number belong to two machines that were restarted in
-    turn.
+    A log shows a rename if the old name appears only before, and the new name only after, a point at which one machine
+    continues under the other name, or if the log returns to the old name in the same way.
     """
     records = [record for record in scan.records if record.host and record.stamp is not None]
     first = {record.host: index for index, record in reversed([*enumerate(records)])}
@@ -69,27 +69,20 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
         one.host: other.host
         for index, (one, other) in enumerate(pairwise(records))
         if (last[one.host], first[other.host]) == (index, index + 1)
-        and (
-            _sets_host_name(one, other.host)
-            or _sets_host_name(other, other.host)
-            or _is_named_during_boot(one, other)
-            or _restarts_as(records[first[one.host] : index + 1], other)
-        )
+        and _continues_as(records[first[one.host] : index + 1], other)
     }
 
 
 def _find_reverted_names(records: Sequence[MatchedLine]) -> dict[str, str]:
-    """Map each name that a machine had only from one restart to another to the name that it had before and after."""
+    """Map each name that a machine had only for a while, once or repeatedly, to the name that it had before and after."""
     turns = [list(own) for _, own in groupby(records, key=lambda record: record.host)]
     counts = Counter(turn[0].host for turn in turns)
-    return {
-        during[0].host: before[0].host
+    returns = Counter(
+        (during[0].host, before[0].host)
         for before, during, after in zip(turns, turns[1:], turns[2:], strict=False)
-        if counts[during[0].host] == 1
-        and before[0].host == after[0].host
-        and _restarts_as(before, during[0])
-        and _restarts_as(during, after[0])
-    }
+        if before[0].host == after[0].host and _continues_as(before, during[0]) and _continues_as(during, after[0])
+    )
+    return {passing: lasting for (passing, lasting), count in returns.items() if count == counts[passing]}
 
 
 def find_names_of_journals(scans: Iterable[ScannedLog]) -> dict[str, str]:
@@ -124,18 +117,23 @@ def _is_named_during_boot(one: MatchedLine, other: MatchedLine) -> bool:
     return follows_kernel and other.kind == NAMED
 
 
-def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
-    """Return whether a host shut down and another name booted right after.
+def _continues_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
+    """Return whether the machine that logged `before` went on under the name of `other`.
 
-    Names of one series, such as `pve1` and `pve2`, do not count.
+    Unless a line sets the name, names of one series, such as `pve1` and `pve2`, belong to two machines.
     """
     one = before[-1]
-    return (
-        _NODE_NUMBER.sub("", short_host_name(one.host)) != _NODE_NUMBER.sub("", short_host_name(other.host))
-        and other.kind in ("boot_started", "journal_started")
-        and 0 <= _clock_s(other) - _clock_s(one) <= _MAX_DOWNTIME_S
-        and any(record.kind.startswith(_STOPPED) for record in before[-_LAST_LINES - 1 :])
-    )
+    if _sets_host_name(one, other.host) or _sets_host_name(other, other.host) or _is_named_during_boot(one, other):
+        return True
+    is_series = _NODE_NUMBER.sub("", short_host_name(one.host)) == _NODE_NUMBER.sub("", short_host_name(other.host))
+    if is_series or not 0 <= _clock_s(other) - _clock_s(one) <= _MAX_DOWNTIME_S:
+        return False
+    if other.kind in ("boot_started", "journal_started"):
+        return any(record.kind.startswith(_STOPPED) for record in before[-_LAST_LINES - 1 :])
+    # cloud-init and DHCP clients set the name without a message, after journald and before pmxcfs has started.
+    recent = takewhile(lambda record: 0 <= _clock_s(other) - _clock_s(record) <= _EARLY_BOOT_S, reversed(before))
+    early = takewhile(lambda record: record.program not in _CLUSTER_DAEMONS, recent)
+    return any(record.kind == "journal_started" for record in early)
 
 
 def find_machines(scan: ScannedLog) -> set[str]:

@@ -394,6 +394,32 @@ def test_a_machine_is_renamed_but_two_that_restart_in_turn_are_two(old, new, ren
     assert find_former_names(structs.replace(log("log"), records=records)) == ({old: new} if renamed else {})
 
 
+BOOT = (("attic", "boot_started", 0), ("attic", "journal_started", 1))
+RENAMED = (("kube", "link_up", 5), ("kube", "journal_stopped", 4000))
+
+
+def later(lines, seconds):
+    return tuple((host, kind, at + seconds) for host, kind, at in lines)
+
+
+@pytest.mark.parametrize(
+    ("lines", "names"),
+    [
+        ((*BOOT, *RENAMED), {"attic": "kube"}),
+        ((*BOOT, *RENAMED, *later(BOOT, 4060)), {"kube": "attic"}),
+        ((*BOOT, *RENAMED, *later((*BOOT, *RENAMED), 4060), *later(BOOT, 8120)), {"kube": "attic"}),
+        ((*BOOT, *later(RENAMED, 300), *later(BOOT, 4360)), {}),
+        ((*BOOT, ("kube", "boot_started", 3), *RENAMED), {}),
+        ((*BOOT, RENAMED[0], ("attic", "link_up", 6), RENAMED[1], *later(BOOT, 4060)), {}),
+        ((("kube", "link_up", 0), *BOOT, *RENAMED, *later(BOOT, 4060)), {}),
+        ((("pve1", "journal_started", 0), ("pve2", "link_up", 5)), {}),
+    ],
+    ids=["kept", "reverted", "twice", "long after the boot", "own boot", "overlap", "logged before", "series"],
+)
+def test_a_name_that_changes_silently_early_in_a_boot_is_of_the_same_machine(lines, names):
+    assert find_former_names(structs.replace(log("log"), records=said(*lines))) == names
+
+
 @pytest.mark.parametrize(("given", "renamed"), [("pve2", True), ("pve3", False)])
 def test_a_machine_renamed_while_running_is_still_one_node(given, renamed):
     stamp = WrittenStamp("", None, 2026, 3, 14, 36000)
