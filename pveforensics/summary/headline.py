@@ -70,7 +70,7 @@ _FATES = {
 }
 _LOSSES_OF_WEB_INTERFACE = {
     True: ("The web interface of {} was down", "The web interface of {} has been down"),
-    False: ("Logins to the web interface of {} failed", "Logins to the web interface of {} have been failing"),
+    False: ("The web interface of {} was not usable", "The web interface of {} has not been usable"),
 }
 _Rows = Sequence[OutageRow]
 _SAME_LENGTH = 0.1
