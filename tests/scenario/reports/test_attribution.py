@@ -25,7 +25,7 @@ def test_a_manual_move_back_after_a_recovery_is_still_the_fix():
 
 
 def test_the_disk_lock_of_a_clone_is_not_called_a_move():
-    assert missing_from(episode("37-clone-killed").summary.headline, "disk lock", "move") == ["move"]
+    assert missing_from(episode("37-clone-killed").summary.headline, "(disk)", "clone", "move") == ["move"]
 
 
 def test_a_start_that_hangs_does_not_get_the_error_of_a_start_that_waited_for_it():

@@ -42,7 +42,7 @@ RECOVERIES = (
     Wording("likely fixed when /etc/network/interfaces was changed", "wrong-bridge-port-corrected"),
 )
 BESIDE_LONG_REPAIRS = (
-    Wording("an interrupted backup task", "backup-lock-removed", ("busy-snapshot-unlocked",)),
+    Wording("an interrupted backup left the lock behind", "backup-lock-removed", ("busy-snapshot-unlocked",)),
     Wording("VM 100", "new-router"),
     Wording("may be affected too", "new-router"),
     Wording("/etc/resolv.conf", "new-router"),
