@@ -179,10 +179,11 @@ def _without_running_task(view: TimelineIndex, guest: Guest, last: LockHolder | 
     if last and last.ending in _UNRECORDED_ENDINGS:
         return _Verdict("no", last.ending.value, last)
     has_active_list = any(_has_active_list(view, node) for node in (view.nodes if guest.lock == "migrate" else [home]))
-    may_be_running = last is not None and last.may_be_running
-    if may_be_running or not (has_active_list or _is_logged_without_task(view, guest, last)):
+    if last and last.may_be_running:
+        return _Verdict("unknown", "its task has logged no end", last)
+    if not (has_active_list or _is_logged_without_task(view, guest, last)):
         why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"
-        return _Verdict("unknown", "its task has logged no end" if may_be_running else why)
+        return _Verdict("unknown", why)
     return _Verdict("no", "task_ended" if last else "no_task", last)
 
 

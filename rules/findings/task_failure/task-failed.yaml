@@ -6,6 +6,7 @@ headline:
   subject: "{task.fields.type}[[ of {guests}]]"
   says: "{task.fields.failed_part}[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
+  consequence: "[[The backup that began at {backup.fields.began} has no logged end, so it is likely still running and holds the lock.]]"
 check: "Other failed tasks"
 course: event
 impact: {effect: unknown, text: "Task failed"}
@@ -124,6 +125,13 @@ per: node
 merge: 1m
 find:
   - {as: task, state: task.failed, where: {how: [other, restore], ordinary: ""}, on: same}
+  # The lock is still configured, its backup has no result, and it is neither overdue nor waiting for an offline storage.
+  - as: backup
+    all:
+      - {state: lock.set, where: {guest: "{task.fields.guest}", lock: backup, task: vzdump, reason: "", status: "", has_refused: "yes"}, on: same}
+      - {state: lock.met, where: {guest: "{task.fields.guest}", lock: backup, held: "yes"}, on: same, between: [task.start - 1m, task.end + 1m]}
+      - {absence: {state: lock.held, where: {guest: "{task.fields.guest}"}, on: same}, coverage: best_effort}
+    optional: true
 guests: "{task.fields.guest}"
 diagnose:
   - text: "Read the log of the failed task[[ of {guests}]]"
@@ -137,10 +145,13 @@ diagnose:
     where: {upid: "", reason: ""}
 avoid: []
 fix:
+  - text: "Wait for the backup of {guests} to finish, and then run the task again"
+    aim: restore
+    where: {backup.fields.guest: {not: ""}}
   - text: "Run the task[[ of {guests}]] again once the cause is fixed"
     aim: restore
     explained: true
-    where: {failed_part: {not: cleanup}}
+    where: {failed_part: {not: cleanup}, backup.fields.guest: ""}
 why: |
   A failed operation may have been carried out only in part. If it ran as a task, its log shows the completed steps.
 not_to_confuse:

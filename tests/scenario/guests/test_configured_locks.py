@@ -60,3 +60,27 @@ def test_another_lock_than_the_refused_one_is_not_stale():
 def test_a_guest_without_a_lock_is_not_unlocked():
     found = analyze("VM", "", *BOOT, *refused_start("VM", "snapshot"), *END)
     assert not [step for step in steps_of(found) if " unlock 206" in step]
+
+
+SNAPSHOT = "UPID:alpha:0000C000:0090B254:69B4BC70:qmsnapshot:206:root@pam:"
+REFUSED_SNAPSHOT = (
+    "01:28:41 vzdump[45056]: INFO: Starting Backup of VM 206 (qemu)",
+    f"01:40:00 pvedaemon[1105]: <root@pam> starting task {SNAPSHOT}",
+    "01:40:00 pvedaemon[49152]: VM is locked (backup)",
+    f"01:40:01 pvedaemon[1105]: <root@pam> end task {SNAPSHOT} VM is locked (backup)",
+)
+
+
+@pytest.mark.parametrize(
+    ("configured", "afterward", "is_running"),
+    [
+        ("backup", (), True),
+        ("", ("01:50:00 vzdump[45056]: INFO: Finished Backup of VM 206 (00:21:19)",), False),
+        ("backup", tuple(line.replace("01:00", "02:00", 1) for line in BOOT), False),
+        ("backup", tuple(f"{hour:02}:17:01 CRON[4300]: (root) CMD (true)" for hour in range(3, 9)), False),
+    ],
+    ids=["no end", "finished", "rebooted", "overdue"],
+)
+def test_a_recent_backup_without_an_end_likely_holds_the_lock(configured, afterward, is_running):
+    found = analyze("VM", configured, *BOOT, f"01:28:40 {BACKUP}", *REFUSED_SNAPSHOT, *END, *afterward)
+    assert any("likely still running" in finding.headline.consequence for finding in found.findings) is is_running
