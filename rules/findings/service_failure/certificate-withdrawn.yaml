@@ -7,9 +7,9 @@ impact: {interrupts: cluster}
 course: outage
 headline:
   subject: "The web interface[[ on {node}]]"
-  says: "appears to have failed"
-  since: "appears to have been failing"
-  now: "appears to be failing"
+  says: "likely failed"
+  since: "has likely been failing"
+  now: "is likely failing"
   recovered: "was served with the default certificate again"
   because: "the new custom certificate was unusable"
   inferred: true
