@@ -54,8 +54,8 @@ def open_without_failure(
         denial = [*denial, *_state_all_clear(index, incidents, denial, has_accepted=has_accepted)]
     elif lead and not lead.is_routine_work and opening.incident is None:
         opening = replace(opening, headline=(*opening.headline, headlines.write(lead)[0]), incident=lead)
-    remarks = [*_state_known_problem(incidents, headlines, opening), *_state_unjudged(index)]
-    headline = [*denial, *opening.headline, *remarks[:1]] or [Sentence("No incident stands out in these logs")]
+    remarks = list(_state_known_problem(index, incidents, headlines, opening)) or list(_state_unjudged(index))[:1]
+    headline = [*denial, *opening.headline, *remarks] or [Sentence("No incident stands out in these logs")]
     return replace(opening, headline=add_names(index, headline))
 
 
@@ -138,12 +138,18 @@ def _describe_extent(index: CaseIndex) -> str:
 
 
 def _state_known_problem(
-    incidents: Sequence[AssessedIncident], headlines: Headlines, opening: Opening
+    index: CaseIndex, incidents: Sequence[AssessedIncident], headlines: Headlines, opening: Opening
 ) -> Iterator[Sentence]:
     """Yield the title of the worst known problem, unless the opening already has one."""
     known = sort_known_problems(incidents)
-    if known and opening.incident not in known:
-        yield headlines.write(known[0])[0]
+    if not known or opening.incident in known:
+        return
+    worst = known[0]
+    yield headlines.write(worst)[0]
+    backups = [backup for backup in index.case.history.backups if backup.storage in worst.view.head.storages]
+    if worst.view.incident.is_habit and backups and backups[-1].at.us > worst.main.first.start_us:
+        clause = f"This recurs, and the last successful backup to {backups[-1].storage} began"
+        yield Sentence(clause, backups[-1].evidence, at_time(backups[-1].at))
 
 
 def _state_unjudged(index: CaseIndex) -> Iterator[Sentence]:

@@ -19,7 +19,8 @@ _EXITS = ("crash", "unknown")
 def state_main_failure(logs: LogContext, incident: AssessedIncident, *, with_duration: bool) -> Sentence:
     """Return the main failure of an incident and when it occurred."""
     start = incident.main.first.start
-    is_chronic = incident.long_standing and incident.view.head in incident.ongoing
+    comes_and_goes = incident.view.incident.is_habit and len(incident.main.periods) > 1
+    is_chronic = incident.long_standing and incident.view.head in incident.ongoing and not comes_and_goes
     if is_chronic and start and (clause := write_clause(incident.view.group, "perfect", logs)):
         return Sentence(clause, logs.lines_of_failures(incident.view.group), f" since at least {start.utc_words()}")
     group = _select_counted(logs, incident) if incident.has_relapsed else incident.view.group

@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice
+from itertools import islice, pairwise
 
 from msgspec.structs import replace
 
@@ -36,6 +36,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
         yield from _without_graphs(view, storage, outages)
         yield from _last_sample_before_log(view, storage)
         yield from _starts_from(view, storage, outages)
+        yield from _backups_between(view, storage, outages)
         for outage in outages:
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
@@ -247,6 +248,21 @@ def _starts_from(view: TimelineIndex, storage: Capability, outages: Sequence[Int
             has_booted = view.boot_at(storage.node, start.at) != view.boot_at(storage.node, last_error)
             at = start.at if is_prompt or has_booted else start.at.meant_as(Meaning.OUTPUT)
             yield Observation(storage, at, None, start.evidence)
+
+
+def _backups_between(view: TimelineIndex, storage: Capability, outages: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the first backup that a node wrote to a storage between two outages. It does not date the recovery."""
+    backups = [
+        Observation(storage, backup.end.meant_as(Meaning.OUTPUT), None, backup.evidence[:1])
+        for backup in find_good_backups(view)
+        if backup.end and backup.storage == storage.name and any(line.node == storage.node for line in backup.evidence)
+    ]
+    backups.sort(key=lambda backup: backup.at.us)
+    for earlier, later in pairwise(outages):
+        last_error = _last_failed_poll(earlier)
+        if last_error and later.start:
+            first = bisect_right(backups, last_error.us, key=lambda backup: backup.at.us)
+            yield from (backup for backup in backups[first : first + 1] if backup.at < later.start)
 
 
 def _samples(view: TimelineIndex, storage: Capability, since: Instant) -> Iterator[Observation]:

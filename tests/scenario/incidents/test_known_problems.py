@@ -154,6 +154,33 @@ def test_a_habit_does_not_lead_and_needs_no_repair():
     assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
 
 
+def backup_server_awake(hours, target):
+    """Return 60 hours in which pbs1 is offline, except for a backup to `target` at each of these hours."""
+    error = "pvestatd[90]: pbs1: error fetching datastores - 500 Can't connect to 192.0.2.20:8007 (No route to host)"
+    polls = (minutes / 60 for minutes in range(0, 60 * 60, 2))
+    lines = [(poll, error) for poll in polls if all(abs(poll - hour) > 0.6 for hour in hours)]
+    for hour in hours:
+        lines += [
+            (hour, f"pvescheduler[900]: INFO: starting new backup job: vzdump 140 --storage {target}"),
+            (hour - 0.01, "pvescheduler[900]: INFO: Starting Backup of VM 140 (qemu)"),
+            (hour - 0.11, "pvescheduler[900]: INFO: Finished Backup of VM 140 (00:06:00)"),
+        ]
+    return analyze(*lines)
+
+
+@pytest.mark.parametrize("target", ["pbs1", "local"])
+def test_a_backup_server_that_sleeps_has_worked_only_if_it_took_the_backups(target):
+    case = backup_server_awake((58, 34, 10), target)
+    recovered = [each for each in case.findings if each.rule == "backup-server-offline" and each.recovered_by]
+    assert len(recovered) == (3 if target == "pbs1" else 0)
+    assert "since at least 2026-03-13 16:3" in case.summary.headline
+    assert ("last successful backup" in case.summary.headline) == (target == "pbs1")
+
+
+def test_a_backup_server_that_never_answers_is_unavailable_since_its_first_error():
+    assert "since at least 2026-03-11 14:02" in backup_server_awake((), "pbs1").summary.headline
+
+
 @pytest.mark.parametrize(
     "periods",
     [((54, 60), (6, 60)), ((36, 60), (6, 60)), ((54, 60), (30, 60), (6, 300))],
