@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.storage.storage_signs import REFUSALS
 from pveforensics.model import OutageRow, join_names
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.incidents import LITTLE_TRAFFIC, REPORTED
+from pveforensics.model.incidents import LITTLE_TRAFFIC, REPORTED, UNWRITABLE
 from pveforensics.model.subject_labels import label_subject
 from pveforensics.model.wording import guest_label, sort_names
 
@@ -44,6 +44,7 @@ _CONDITIONS = {
     "service_down": "Service down",
     "share_missing": "Bind mount empty",
     "suspended": "Suspended",
+    UNWRITABLE: "Unable to write new data",
     **dict.fromkeys(REFUSALS, "Access refused"),
 }
 _AnyRow = schema.OutageRow | OutageRow

@@ -6,6 +6,7 @@ from pveforensics.incidents.durations import with_bound, word_edge
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import as_estimate
 from pveforensics.model import OutageRow, SubjectTotal
+from pveforensics.model.incidents import UNWRITABLE
 from pveforensics.model.outages import EMERGENCY_MODE
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.times import at_time, between_times, is_one_time, since_time
@@ -103,4 +104,7 @@ def describe_guests(guests: Sequence[SubjectTotal]) -> str:
 
 
 def _name_state(rows: Sequence[OutageRow]) -> str:
+    conditions = {row.condition for row in rows}
+    if UNWRITABLE in conditions:
+        return "unable to write new data" if len(conditions) == 1 else "unavailable or unable to write new data"
     return next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")

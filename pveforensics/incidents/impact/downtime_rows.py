@@ -17,7 +17,7 @@ from pveforensics.incidents.impact.impact_rows import adds_to_stops
 from pveforensics.incidents.impact.overlaps import list_free_parts
 from pveforensics.incidents.requested_stops import with_missed_boots
 from pveforensics.model import Evidence, Finding, GuestOutage, GuestState, OutageRow
-from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED
+from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED, UNWRITABLE
 from pveforensics.model.outages import Aspect, Capability, Effect, Outage
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
@@ -157,7 +157,7 @@ def classify_downtime(index: CaseIndex, row: OutageRow) -> OutageRow:
         basis="inferred" if is_inferred or row.presumed_running else "logged",
         presumed_running=row.presumed_running and not is_inferred,
         during_repair=row.during_repair or facts.finding in index.during_repair,
-        condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, row) else _condition_of_stop(row),
+        condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, row) else _condition_of(row),
         stopped_at=row.stopped_at or _stop_for_failed_reboot(index, row),
     )
 
@@ -184,8 +184,10 @@ def _was_skipped_at_boot(index: CaseIndex, row: OutageRow) -> bool:
     return any(row.subject in stop.guests and stop.end == row.end for stop in skipped)
 
 
-def _condition_of_stop(row: OutageRow) -> str:
-    """Return the condition of a requested stop after which the log shows no start, or else an empty string."""
+def _condition_of(row: OutageRow) -> str:
+    """Return the condition of a guest that cannot write, or of a requested stop after which the log shows no start."""
+    if row.effect == "hung" and row.facts.disk_access == UNWRITABLE:
+        return UNWRITABLE
     is_left_by_boot = row.unplanned_from is not None and row.facts.stays_down == "no_onboot"
     if not (row.planned or is_left_by_boot) or row.facts.restart != "not_logged":
         return ""

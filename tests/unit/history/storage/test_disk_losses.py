@@ -57,6 +57,9 @@ def test_the_headline_names_the_storage_and_its_running_guest(storage, lines, ac
     assert [(row.effect, row.disk_access, row.ongoing) for row in result.impact] == [("hung", access, True)]
     assert storage in result.summary.headline
     assert "VM 101" in result.summary.headline
+    assert ("unable to write new data" in result.summary.headline) == (access == "unwritable")
+    condition = access if access == "unwritable" else ""
+    assert [row.condition for row in result.outages if row.kind == "guest"] == [condition]
 
 
 @pytest.mark.parametrize(
