@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.history.guests.unresponsive_guests import find_timed_out
 from pveforensics.history.storage.named_storages import unmounted_path
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Interval
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -30,12 +30,18 @@ def end_suspension(view: TimelineIndex, outage: Interval) -> Interval:
     returns = [(at, back) for at, back in events if "port" not in back.fields or back.fields["port"] in ports]
     if not returns or _is_still_suspended(view, outage.node, outage.fields["pool"]):
         return outage
-    end, back = returns[0]
+    end = returns[0][0]
     for at, stall in view.events_between(outage.node, outage.start.us, FOREVER_US, *_STALLS):
         if at.us - end.us <= _LONGEST_PAUSE_US:
             end = max(end, stall.last or at)
-    fields, lines = {**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE}, (*outage.evidence, *back.evidence)
+    fields, lines = {**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE}, (*outage.evidence, *_cite_returns(returns))
     return replace(outage, end=end.meant_as(Meaning.LAST_LINE), fields=fields, evidence=lines)
+
+
+def _cite_returns(returns: Sequence[tuple[Instant, Event]]) -> list[Evidence]:
+    """Return the lines of the first return, and of the first one on each SATA port."""
+    first_of_port = {back.fields["port"]: back for _, back in reversed(returns) if "port" in back.fields}
+    return list(dict.fromkeys(line for back in (returns[0][1], *first_of_port.values()) for line in back.evidence))
 
 
 def _is_still_suspended(view: TimelineIndex, node: str, pool: str) -> bool:

@@ -14,7 +14,7 @@ from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
 from pveforensics.incidents.sequence.entries import Entry, ListedRecoveries, Weight, group_simultaneous
-from pveforensics.model import Event, Finding
+from pveforensics.model import Event, Finding, join_names
 from pveforensics.model.sequence import RowKind
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, Instant
@@ -100,7 +100,7 @@ def _find_incident_events(index: CaseIndex, incident: AssessedIncident, period: 
     cited = group_by_key((event.kind, event) for finding in harmful for event in index.events_cited_by(finding))
     for kind, entry in LOGGED_EVENTS.items():
         if entry.get("listed") == "cited":
-            events = sorted(_select_dated(cited[kind], entry), key=_time)[:1]
+            events = sorted(_select_dated(cited[kind], entry), key=_time)[: entry.get("most", 1)]
         elif entry.get("listed") == "stuck_guest":
             logged = (event for guest in sorted(stuck) for event in list_ha_events(index, kind, guest, *period))
             events = _select_dated(logged, entry)
@@ -125,4 +125,6 @@ def _entry_of_events(at: Instant, events: Sequence[Event], kind: RowKind, weight
     lines = tuple(line for event in events for line in event.evidence[:1])
     nodes = tuple(dict.fromkeys(event.node for event in events))
     guests = tuple(dict.fromkeys(event.fields["sid"] for event in events if "sid" in event.fields))
-    return Entry(at=at, kind=kind, source=events[0], evidence=lines, nodes=nodes, guests=guests, weight=weight)
+    ports = sorted({event.fields["port"] for event in events if "port" in event.fields})
+    source = replace(events[0], fields={**events[0].fields, "port": join_names(ports)}) if ports else events[0]
+    return Entry(at=at, kind=kind, source=source, evidence=lines, nodes=nodes, guests=guests, weight=weight)

@@ -24,6 +24,7 @@ merge: 1h
 find:
   - {as: disk, state: disk.failing, where: {remote: "", transport: "", phase: "", together: "", lost: ""}, on: same}
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, damaged, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
+  - {as: media, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors], closed_by: {not: back}}, on: same, between: [disk.start, disk.start + 1d], optional: true}
   - {as: usb, event: hardware.usb_gone, on: same, between: [disk.start - 2s, disk.start], optional: true}
   - {as: sleep, event: storage.nvme_asleep, where: {dev: "{disk.fields.dev}"}, on: same, between: [disk.start - 1m, disk.start + 1m], optional: true}
 guests: "{disk.fields.guests}"
@@ -33,7 +34,7 @@ diagnose:
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v {disk.fields.pool}"
     where: {path: {not: ""}, pool: {not: ""}}
-    expect: "the pool is `ONLINE`, the disk is part of a mirror or RAIDZ, and there are no known data errors."
+    expect: "the disk is part of a mirror or RAIDZ whose other disks are `ONLINE`, and there are no known data errors."
   - text: "Check the SMART data of disk {disk.fields.dev}"
     on: "{node}"
     command: "smartctl -x {disk.fields.path}"
@@ -60,6 +61,13 @@ fix:
   - text: "Copy the important data, then replace the disk, cable or slot, depending on the SMART counters"
     aim: prevent
     follows_check: true
+    where: {media.fields.dev: ""}
+  # SMART has ruled out the cable. The words are those of disk-unhealthy, so that the step is listed once.
+  - text: "Copy any data that is stored only on {disk.fields.dev}, then replace the disk. In a redundant pool, use the pool's replacement procedure"
+    aim: prevent
+    urgency: unprotected
+    follows_check: true
+    where: {media.fields.dev: {not: ""}}
 prevent:
   - text: "Update the firmware of {sleep.fields.dev}, or disable its power saving with the kernel parameter `nvme_core.default_ps_max_latency_us=0`"
     where: {sleep.fields.dev: {not: ""}}

@@ -42,7 +42,7 @@ diagnose:
   - text: "Check the state of each device, and whether the pool is resilvering"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v"
-    expect: "every device is `ONLINE`. If the output shows `resilver in progress`, wait for the resilver to finish."
+    expect: "every device is `ONLINE` once the fault is repaired. If the output shows `resilver in progress`, wait for the resilver to finish."
     where: {how: {not: errors}}
   - text: "Check which disk has errors and whether any files are damaged"
     on: "{node}"

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from support.bundles.repair_logs import START
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog, downtimes_of
-from support.checks.case_facts import fields_of, found_status, headline_rules, leading_impact
+from support.checks.case_facts import fields_of, found_status, headline_rules, leading_impact, sequence_of
 from support.shared_cases import shared_case
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes"
@@ -57,6 +57,25 @@ def test_the_return_of_a_disk_leaves_a_suspended_pool_unconfirmed_with_its_repai
     [repair] = case.repairs
     assert [step.role for step in repair.steps] == ["check", "check", "check", "change", "verify", "verify"]
     assert any("reboot" in remedy.text for remedy in suspension.remedies if remedy.step == "hold")
+
+
+@pytest.mark.parametrize(("back", "named"), [((5, 6), "ata5 and ata6"), ((5, 2), "ata5")])
+def test_the_sequence_names_every_lost_link_that_returned(back, named):
+    log = suspended_pool()
+    log.say(600, "kernel: ata6: SATA link down (SStatus 0 SControl 300)")
+    for port in back:
+        log.say(800, f"kernel: ata{port}: SATA link up 6.0 Gbps (SStatus 133 SControl 300)")
+    assert any(f"regained the SATA link on {named}." in row.text for row in sequence_of(log.analyze()).rows)
+
+
+@pytest.mark.parametrize(("smart", "is_cable_suspected"), [("sdc", False), ("sdd", True)])
+def test_a_disk_with_bad_sectors_has_one_step_to_replace_it(smart, is_cable_suspected):
+    log = node_with(POOL, "tank")
+    log.say(600, "kernel: critical medium error, dev sdc, sector 800 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 2")
+    log.say(1500, f"smartd[693]: Device: /dev/{smart} [SAT], 24 Currently unreadable (pending) sectors")
+    steps = [step.remedy.text for step in log.analyze().steps if "then replace the disk" in step.remedy.text]
+    assert len(steps) == (2 if is_cable_suspected else 1)
+    assert any("cable" in step for step in steps) == is_cable_suspected
 
 
 @pytest.mark.parametrize("sign", ["no disk returns", "another port", "link reset", "tasks still hang", "zpool status"])
