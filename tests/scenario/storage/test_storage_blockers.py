@@ -55,7 +55,7 @@ def test_the_return_of_a_disk_leaves_a_suspended_pool_unconfirmed_with_its_repai
     [incident] = [each for each in case.summary.incidents if each.kind == "pool-suspended"]
     assert incident.status == "unknown"
     [repair] = case.repairs
-    assert [step.role for step in repair.steps] == ["check", "check", "check", "change", "verify", "verify"]
+    assert [step.role for step in repair.steps] == ["check", "check", "check", "change", "check", "verify", "verify"]
     assert any("reboot" in remedy.text for remedy in suspension.remedies if remedy.step == "hold")
 
 
