@@ -47,9 +47,11 @@ def _name_subject(lead: AssessedIncident) -> str:
 
 def _find_failed_units(lead: AssessedIncident) -> list[str]:
     """Return the services that were out, if nothing else was. An alert for their node would not have fired."""
-    if any(row.kind != "service" for row in lead.rows):
+    if any(row.kind not in ("service", "web") for row in lead.rows):
         return []
-    return sort_names({row.subject.partition(":")[2].partition("@")[0] for row in lead.rows})
+    units = {row.subject.partition(":")[2].partition("@")[0] for row in lead.rows if row.kind == "service"}
+    web = ["the web interface"] if any(row.kind == "web" for row in lead.rows) else []
+    return [*sort_names(units), *web]
 
 
 def _is_new_logged_failure(incident: AssessedIncident) -> bool:
