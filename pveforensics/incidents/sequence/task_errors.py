@@ -39,8 +39,10 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
 
 
 def _cite_error(task: Action, failures: Sequence[Finding], output: ErrorMessage | None) -> list[Evidence]:
-    reasons = (line for failure in failures if failure.headline.because for line in failure.proof[:1])
-    proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
+    # The first lines of a finding that began earlier are those of another attempt.
+    own = [failure for failure in failures if start_us(failure) >= task.at.us - ROUNDING_US]
+    reasons = (line for failure in own if failure.headline.because for line in failure.proof[:1])
+    proofs = (line for source in (*own[:1], output) if source for line in source.evidence[:1])
     return [*reasons, *task.result_lines, *proofs]
 
 
