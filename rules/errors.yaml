@@ -1609,7 +1609,7 @@
   fix:
     - text: "Read the reason in the kernel log[[ of {node}]]"
       on: "{node}"
-      command: "journalctl -k --no-pager | grep CIFS | tail -n 20"
+      command: "journalctl _TRANSPORT=kernel --no-pager | grep CIFS | tail -n 20"
 
 # ssh and every failing Proxmox VE command exit with 255, so these words do not show why the command failed.
 
