@@ -397,9 +397,9 @@ def test_a_step_that_is_marked_as_useless_is_not_charted_as_the_one_that_restore
 
 @pytest.mark.parametrize("removed", ["[data-key=unusual1]", "[data-key=logs] h2"])
 def test_an_unusual_line_can_be_removed_and_goes_with_the_logs(edit, removed):
-    episode = Path(__file__).parents[1] / "drills/episodes/customers-4/11-root-password-expires/cluster.tgz"
+    episode = Path(__file__).parents[1] / "drills/episodes/customers-4/55-memory-error-kills-vm/cluster.tgz"
     page = edit(make_document(shared_case(episode)))
-    line = page.locator(STORY).locator(".unusual li", has_text="changed password expiry")
+    line = page.locator(STORY).locator(".unusual li", has_text="Machine check events logged")
     assert line.count() == 1
     control(page.locator(removed).first)
     assert line.count() == 0
