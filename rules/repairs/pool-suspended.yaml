@@ -40,7 +40,7 @@ steps:
     otherwise: >-
       Stop. If the error mentions another host, do not resume or import the pool on this node.
       In any other case, a reboot is the last resort. It loses the pending writes and stops every guest of the node,
-      so first migrate or shut down the guests on other storages.
+      so first check that the guests on other storages can start again, and migrate them or shut them down.
   - role: verify
     text: Verify the pool.
     on: "{node}"
