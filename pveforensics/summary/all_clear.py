@@ -10,6 +10,7 @@ from pveforensics.incidents.circumstances.extent import find_nodes_with_logs
 from pveforensics.incidents.circumstances.missing_logs import find_missing_logs
 from pveforensics.incidents.circumstances.quiet_logs import (
     count_tasks_without_end,
+    find_backup_despite_habit,
     find_failed_units,
     find_last_rollback,
     has_new_error,
@@ -146,10 +147,9 @@ def _state_known_problem(
         return
     worst = known[0]
     yield headlines.write(worst)[0]
-    backups = [backup for backup in index.case.history.backups if backup.storage in worst.view.head.storages]
-    if worst.view.incident.is_habit and backups and backups[-1].at.us > worst.main.first.start_us:
-        clause = f"This recurs, and the last successful backup to {backups[-1].storage} began"
-        yield Sentence(clause, backups[-1].evidence, at_time(backups[-1].at))
+    if backup := find_backup_despite_habit(index.case, worst):
+        clause = f"This recurs, and the last successful backup to {backup.storage} began"
+        yield Sentence(clause, backup.evidence, at_time(backup.at))
 
 
 def _state_unjudged(index: CaseIndex) -> Iterator[Sentence]:

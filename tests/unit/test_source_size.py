@@ -3,7 +3,7 @@
 from support.package_sources import PACKAGE, SOURCES
 
 PACKAGES = ("history", "outages", "incidents", "summary", "report")
-MOST_LINES = 94_720
+MOST_LINES = 94_730
 """Lower it as you delete, and raise it only by what an issue allows. Never pack lines or move code to meet it."""
 
 

@@ -3,7 +3,9 @@
 from collections.abc import Iterable
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change, Event, Finding, Interval
+from pveforensics.model.history import GoodBackup
 from pveforensics.timebase import DAY, MINUTE, longest_pause_us
 
 
@@ -11,6 +13,14 @@ def find_last_rollback(case: Case) -> Change | None:
     """Return the last rollback to a snapshot, if all rollbacks concern the same guest."""
     rollbacks = [change for change in case.history.changes if change.topic == "rollback"]
     return rollbacks[-1] if len({rollback.guest for rollback in rollbacks}) == 1 else None
+
+
+def find_backup_despite_habit(case: Case, incident: AssessedIncident) -> GoodBackup | None:
+    """Return the last good backup to a storage that is offline by habit, if it is newer than the first such outage."""
+    backups = [backup for backup in case.history.backups if backup.storage in incident.view.head.storages]
+    if incident.view.incident.is_habit and backups and backups[-1].at.us > incident.main.first.start_us:
+        return backups[-1]
+    return None
 
 
 def find_failed_units(case: Case) -> list[str]:
