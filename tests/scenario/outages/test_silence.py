@@ -244,7 +244,7 @@ def test_each_volume_that_may_have_errors_is_checked(uuids, warns):
 def test_a_share_that_first_failed_a_task_is_back_once_it_reports_its_usage():
     episode = Path(__file__).parents[2] / "drills/episodes/customers-4/50-nas-boots-after-node"
     case = shared_case(episode / "cluster.tgz")
-    assert "nas and nas-backup" in listed_row(case, "came back online").text
+    assert "Storage nas " in listed_row(case, "was available again").text
     assert "share-unavailable" not in procedures(case)
 
 
