@@ -65,7 +65,7 @@ examples:
     lines:
       alpha: |
         Mar 14 02:13:07 alpha kernel: WARNING: Pool 'tank' has encountered an uncorrectable I/O failure and has been suspended.
-    expect: {says: [do not resume or import the pool, a reboot is the last resort, first migrate or shut down], never: [reboot]}
+    expect: {says: [do not resume or import the pool, a reboot is the last resort, migrate them or shut them down], never: [reboot]}
   - name: a disk may be dead
     lines:
       alpha: |
